@@ -29,6 +29,9 @@ WORK: dict[str, dict[str, int]] = {
     "static camera": {
         "converted to RGB": 672768, "flow": 26600, "interpolated": 23600, "synthesised": 2400, "traced": 70800,
     },
+    "moving camera, shadows": {
+        "converted to RGB": 595968, "flow": 1792232, "interpolated": 59406, "synthesised": 9, "traced": 67115,
+    },
 }  # fmt: skip
 """Pixels, by what is done with them."""
 
@@ -64,13 +67,18 @@ def everything_imported() -> None:
     vidinpaint.inpaint((still * 255).astype(np.uint8), box_masks(4, HEIGHT, WIDTH, BOX), runner="serial")
 
 
-@pytest.mark.parametrize(("camera", "speed"), [("moving camera", 3.0), ("static camera", 0.0)])
-def test_a_run_needs_no_more_work_than_before(monkeypatch: pytest.MonkeyPatch, camera: str, speed: float) -> None:
+@pytest.mark.parametrize(
+    ("camera", "speed", "shadows"),
+    [("moving camera", 3.0, False), ("static camera", 0.0, False), ("moving camera, shadows", 3.0, True)],
+)
+def test_a_run_needs_no_more_work_than_before(
+    monkeypatch: pytest.MonkeyPatch, camera: str, speed: float, shadows: bool
+) -> None:
     frames = (pan(FRAMES, HEIGHT, WIDTH, speed) * 255).astype(np.uint8)
     masks = box_masks(FRAMES, HEIGHT, WIDTH, BOX)
     work: dict[str, list[int]] = defaultdict(list)
     count_calls(monkeypatch, work)
-    vidinpaint.inpaint(frames, masks, runner="serial")
+    vidinpaint.inpaint(frames, masks, runner="serial", shadows=shadows)
     found, expected = {name: sum(calls) for name, calls in sorted(work.items())}, WORK[camera]
     more, less = _above(found, expected), _above(expected, found)
     assert not more, f"more work: {', '.join(more)}. If it is worth it, set WORK[{camera!r}] = {found}"

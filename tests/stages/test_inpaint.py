@@ -1,5 +1,7 @@
 """How pixels that no frame of a window shows are inpainted, and their source in the canvas."""
 
+from fractions import Fraction
+
 import numpy as np
 import pytest
 
@@ -8,10 +10,11 @@ from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.core.clip import Clip
 from vidinpaint.core.errors import SettingError
 from vidinpaint.core.flow_pair import FlowPair
-from vidinpaint.core.window import Box, Window
+from vidinpaint.core.window import Box, Plan, Window
 from vidinpaint.inpainters.interface import inpaint_array
 from vidinpaint.inpainters.pde.harmonic import Harmonic
 from vidinpaint.inpainters.pde.telea import Telea
+from vidinpaint.masks.fit import MaskFit
 from vidinpaint.reference_frames.alignment import ShotFrame
 from vidinpaint.reference_frames.reference_set import ReferenceSet
 from vidinpaint.stages.inpaint import Inpaint
@@ -25,10 +28,13 @@ MASK[20:36, 24:40] = True
 SCENE = texture(H, W)
 
 
-def inpainted(stage: Inpaint, columns: int, shot_frames: list[ShotFrame], thin: bool = False) -> Canvas:
+def inpainted(
+    stage: Inpaint, columns: int, shot_frames: list[ShotFrame], thin: bool = False, follows: bool = False, more: int = 0
+) -> Canvas:
     """Four static frames with a mask 16 pixels wide, of which `columns` were propagated; the rest is inpainted.
 
-    thin: whether the mask counts as a thin one, such as letters.
+    thin: whether the mask counts as a thin one, such as letters. follows: whether it follows an object. more:
+    frames that another window inpaints in the same shot.
     """
     source = np.where(MASK, np.uint8(Source.UNFILLED), np.uint8(Source.ORIGINAL))
     source[20:36, 24 : 24 + columns] = Source.PROPAGATED
@@ -45,7 +51,10 @@ def inpainted(stage: Inpaint, columns: int, shot_frames: list[ShotFrame], thin: 
         None if mismatch is None else np.repeat(mismatch[None], T, 0),
     )
     window = Window(0, 0, 0, T, 0, T, (Box(0, 0, W, H),))
-    return stage(clip, np.repeat(MASK[None], T, 0), Box(0, 0, W, H), window, canvas, static, references)
+    others = (Window(1, 0, T, T + more, 0, T + more, window.crops),) if more else ()
+    plan = Plan(np.arange(T + more), Fraction(1, 25), ((0, T + more),), (window, *others))
+    masks, fit, crop = np.repeat(MASK[None], T, 0), MaskFit(follows), Box(0, 0, W, H)
+    return stage(clip, masks, fit, crop, plan, window, canvas, static, references)
 
 
 def test_pixels_from_reference_frames_count_as_propagated() -> None:
@@ -61,6 +70,16 @@ def test_for_little_under_thin_masks_reference_frames_are_not_worth_their_cost()
     assert (inpainted(Inpaint(), 14, frames).source[last] == Source.PROPAGATED).all()
     assert (inpainted(Inpaint(), 14, frames, thin=True).source[last] == Source.SYNTHESISED).all()
     assert (inpainted(Inpaint(), 8, frames, thin=True).source[last] == Source.PROPAGATED).all()
+
+
+def test_a_shadow_that_the_masks_of_the_window_cover_is_not_taken_from_reference_frames() -> None:
+    in_shadow = np.where(MASK[..., None], np.float32(0.3) * SCENE, SCENE)
+    frames = [ShotFrame.of(1, in_shadow, np.zeros_like(MASK))]
+    assert (inpainted(Inpaint(), 0, frames).source[:, MASK] == Source.PROPAGATED).all()
+    assert (inpainted(Inpaint(), 0, frames, follows=True, more=3).source[:, MASK] == Source.PROPAGATED).all()
+    result = inpainted(Inpaint(), 0, frames, follows=True)
+    assert (result.source[:, MASK] == Source.SYNTHESISED).all()
+    assert result.pixels[:, MASK].mean() > 0.8 * SCENE[MASK].mean()
 
 
 def test_pixels_synthesised_in_reference_frames_count_as_synthesised() -> None:

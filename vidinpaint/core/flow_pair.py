@@ -1,6 +1,7 @@
 """`FlowPair`: motion between neighbouring frames, both ways, and how far the two ways agree."""
 
 from dataclasses import dataclass, replace
+from functools import cached_property
 from typing import NamedTuple
 
 import numpy as np
@@ -95,6 +96,11 @@ class FlowPair:
         if self.passing is None or self.step == 1:
             return self.passing
         return self.passing.repeat(self.step, 1).repeat(self.step, 2)[:, :height, :width]
+
+    @cached_property
+    def camera(self) -> tuple[np.ndarray, np.ndarray]:
+        """`camera_motion` of both ways."""
+        return camera_motion(self.forward), camera_motion(self.backward)
 
     @property
     def forward_ok(self) -> np.ndarray:

@@ -11,7 +11,10 @@ import numpy as np
 
 from vidinpaint.flow.consistency import forward_backward_error
 from vidinpaint.flow.interface import FlowMethod
+from vidinpaint.numerics.channels import channel_mean
+from vidinpaint.numerics.median import median
 from vidinpaint.numerics.resampling import warped
+from vidinpaint.numerics.threads import in_threads
 
 MAX_DISAGREEING = 0.15  # share of the known pixels on which the two directions may disagree
 MIN_JUMP, MIN_JUMP_SHARE = 2.0, 0.5  # pixels per frame, and share of the camera's motion, that count as a jump
@@ -53,16 +56,19 @@ def compensate_camera(
 
 def _cost(first: np.ndarray, second: np.ndarray, known: np.ndarray, flow: np.ndarray, agreed: np.ndarray) -> float:
     """Mean difference in grey levels along the flow over the known pixels."""
-    difference = np.minimum(np.abs(warped(second, flow) - first).mean(-1) * 255, MAX_DIFFERENCE)
+    difference = np.minimum(channel_mean(np.abs(warped(second, flow) - first)) * 255, MAX_DIFFERENCE)
     return float(np.where(agreed, difference, MAX_DIFFERENCE)[known].mean())
 
 
 def _camera(flow: np.ndarray, agreed: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
     """Median motion of each pair float64 (P, 2), and the camera's int64 (P, 2): the median over neighbouring pairs."""
     enough = agreed.sum((1, 2)) >= MIN_PIXELS
-    medians = np.array(
-        [np.median(flow[p][agreed[p]], axis=0) if enough[p] else (np.nan, np.nan) for p in range(len(flow))]
-    )
+    medians = np.full((len(flow), 2), np.nan)
+
+    def measure(pair: int) -> None:
+        medians[pair] = median(flow[pair][agreed[pair]])
+
+    in_threads(measure, np.flatnonzero(enough).tolist())
     camera = np.zeros((len(flow), 2), np.int64)
     for pair in range(len(flow)):
         around = medians[max(0, pair - NEIGHBOURS) : pair + NEIGHBOURS + 1]

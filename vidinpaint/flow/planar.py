@@ -11,6 +11,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.numerics.kernels import inner, kernel, run_in_ranges
+from vidinpaint.numerics.median import median
 
 GRID = 5  # pixels between samples
 NEAR = 40.0  # pixels over which the weight falls by a factor of e
@@ -47,7 +48,7 @@ def _fit_range(start: int, stop: int, flow: np.ndarray, base: np.ndarray, planes
             _add_up(flow, pair, weight, np.zeros(8), np.zeros(8), normal, right)
             _solve(normal, right, planes[pair])
             _measure(flow, pair, planes, residual)
-            scale = max(0.25, 1.4826 * float(np.median(residual[counts])))
+            scale = max(0.25, 1.4826 * float(median(residual[counts])))
             weight = base[pair] / (1 + (residual / scale) ** 2) ** 2
 
 

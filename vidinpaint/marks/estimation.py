@@ -8,7 +8,7 @@ takes a picture that moves. What leaves a part of the mark in the picture is no 
 import numpy as np
 
 from vidinpaint.marks.estimate import Estimate, nothing
-from vidinpaint.marks.prediction import independent_frames
+from vidinpaint.marks.prediction import correlations, distinct_frames, independent_frames
 from vidinpaint.marks.remaining_outline import difference_left, edges_beside
 from vidinpaint.marks.segmented_mark import estimate_segmented
 from vidinpaint.marks.separated_mark import estimate_separated
@@ -37,7 +37,10 @@ def estimate(frames: np.ndarray, mask: np.ndarray, shots: np.ndarray) -> Estimat
     """
     if mask.all() or not mask.any():
         return nothing(mask.shape)
-    still = independent_frames(frames, ~dilate(mask, 2), NOISE) < _STILL
+    correlation = correlations(frames, ~dilate(mask, 2), NOISE)
+    distinct = distinct_frames(correlation)
+    still = independent_frames(correlation[np.ix_(distinct, distinct)]) < _STILL
+    frames, shots = frames[distinct], shots[distinct]
     if mask.size <= MOST_PIXELS:
         found = estimate_separated(frames, mask, shots, still, _CERTAIN if still else _MOVING_CERTAIN)
         if still:

@@ -53,17 +53,15 @@ def _interpolation_error(frames: np.ndarray, known: np.ndarray, distance: int) -
     return float(np.mean(errors)) if errors else _UNKNOWN_ERROR
 
 
-def independent_frames(frames: np.ndarray, known: np.ndarray, noise: float) -> float:
-    """How many frames with independent texture are worth as much as these: 1 for a still shot, at most T.
+def correlations(frames: np.ndarray, known: np.ndarray, noise: float) -> np.ndarray:
+    """float32 (T, T), 0 to 1: how alike the texture of each two frames is, of the luma without its shading.
 
     frames  float32 (T, h, w, 3)
-    known   bool (h, w): pixels that are looked at
+    known   bool (h, w): pixels that are looked at; without any, all frames count as alike
     noise   standard deviation that does not count as texture
-
-    T divided by the mean correlation of all pairs of frames, of the luma without its shading.
     """
     if not known.any():
-        return 1.0
+        return np.ones((len(frames), len(frames)), np.float32)
 
     def texture(frame: np.ndarray) -> np.ndarray:
         luma = channel_mean(frame)
@@ -74,4 +72,20 @@ def independent_frames(frames: np.ndarray, known: np.ndarray, noise: float) -> f
     scale = np.sqrt(np.diag(products) + noise**2 * samples.shape[1])
     correlation = np.clip(products / scale[:, None] / scale[None], 0, 1)
     np.fill_diagonal(correlation, 1)
-    return float(len(frames) ** 2 / correlation.sum())
+    return np.asarray(correlation)
+
+
+def independent_frames(correlation: np.ndarray) -> float:
+    """How many frames with independent texture are worth as much: 1 for a still shot, at most T."""
+    return float(len(correlation) ** 2 / correlation.sum())
+
+
+def distinct_frames(correlation: np.ndarray) -> np.ndarray:
+    """int (n,), increasing: frames whose mean shows less of the background; of those that are alike, only some.
+
+    A camera that rests for a while would make the background there look like a part of the mark. Each frame weighs the
+    less, the more others are like it, and frames are taken evenly from the sum of these weights.
+    """
+    weights = np.cumsum(1 / correlation.sum(1))
+    even = (np.arange(len(weights)) + 0.5) / len(weights)
+    return np.unique(np.searchsorted(weights / weights[-1], even))

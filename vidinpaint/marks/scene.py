@@ -5,7 +5,7 @@ from dataclasses import dataclass
 import numpy as np
 
 from vidinpaint.marks.layers import Layer, Samples, fit_layer
-from vidinpaint.marks.prediction import independent_frames, predict, prediction_error
+from vidinpaint.marks.prediction import correlations, independent_frames, predict, prediction_error
 from vidinpaint.marks.segmentation import eroded
 from vidinpaint.marks.unblending import NOISE
 from vidinpaint.numerics.morphology import dilate
@@ -55,5 +55,5 @@ def look(frames: np.ndarray, unknown: np.ndarray) -> Scene:
     """What the pixels around the unknown ones, bool (h, w), say of the background under them."""
     variance = predict(frames.var(axis=0)[None], unknown)[0].mean(axis=-1)
     error = prediction_error(frames, unknown) + np.float32(NOISE**2)
-    count = independent_frames(frames, ~dilate(unknown, 2), NOISE)
+    count = independent_frames(correlations(frames, ~dilate(unknown, 2), NOISE))
     return Scene(frames, unknown, predict(frames, unknown), variance, error, count)

@@ -18,6 +18,7 @@ import cv2
 import numba
 import numpy as np
 
+from vidinpaint.numerics.channels import channel_max
 from vidinpaint.numerics.kernels import kernel
 from vidinpaint.numerics.morphology import dilate, distance_outside
 
@@ -255,8 +256,7 @@ def _label(picture: _Picture, labels: _Labels, opacity: float) -> _Found:
     alpha = np.abs(labels.coverages) * np.float32(opacity)
     white = np.maximum(labels.coverages, 0) * np.float32(opacity)
     backgrounds = (picture.pixels - white[:, None, None, None] * picture.colour) / (1 - alpha[:, None, None, None])
-    red, green, blue = np.moveaxis(np.abs(backgrounds - np.float32(0.5)), -1, 0)
-    beyond = np.maximum(np.maximum(np.maximum(red, green), blue) - np.float32(0.5 + _ROUNDING), 0)
+    beyond = np.maximum(channel_max(np.abs(backgrounds - np.float32(0.5))) - np.float32(0.5 + _ROUNDING), 0)
     own = np.moveaxis(beyond, 0, -1) * np.float32(_IMPOSSIBLE) + np.float32(_COVERED)
     own += np.where(np.abs(labels.coverages) < 1, np.float32(labels.partly), 0)
     own[~picture.white] += np.where(labels.coverages > 0, np.float32(_NEVER), 0)

@@ -9,6 +9,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.marks.template import Template
+from vidinpaint.numerics.channels import channel_max
 from vidinpaint.numerics.threads import frame_by_frame
 
 NOISE = 3 / 255
@@ -60,8 +61,7 @@ def unblend(
             background = wide + ((background - wide) @ _TO_LUMA)[..., None]
         changed = reach * factor > _TRACE
         clipped = np.clip(background, 0, 1)
-        red, green, blue = np.moveaxis(np.abs(background - clipped), -1, 0)
-        beyond = np.maximum(np.maximum(red, green), blue)  # much faster than `max` over three channels
+        beyond = channel_max(np.abs(background - clipped))
         variance = (np.float32(noise**2) + template.variance(clipped) * factor**2) / rest**2 + beyond**2
         lost = changed & ((alpha >= OPAQUE) | (beyond > _IMPOSSIBLE))
         deviation = np.where(lost, np.float32(np.inf), np.sqrt(variance * changed))

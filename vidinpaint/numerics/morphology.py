@@ -6,6 +6,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.core.window import Box
+from vidinpaint.numerics.threads import in_threads
 
 Shape = Literal["disc", "ellipse", "square"]
 
@@ -22,7 +23,7 @@ def dilate(mask: np.ndarray, radius: int, shape: Shape = "ellipse") -> np.ndarra
         return mask
     if mask.ndim > 2:
         new = changed(mask)
-        return np.stack([dilate(one, radius, shape) for one in mask[new]])[np.cumsum(new) - 1]
+        return np.stack(in_threads(lambda one: dilate(one, radius, shape), mask[new]))[np.cumsum(new) - 1]
     box, widened = bounding_box(mask), np.zeros(mask.shape, bool)
     if box:
         region = box.expanded(radius, radius, *mask.shape[::-1]).slices  # the part of the frame that can change

@@ -103,14 +103,18 @@ def sample_colour(picture, mask, x, y, colour):  # type: ignore[no-untyped-def]
     p, q = np.float32(x - x0), np.float32(y - y0)
     if x0 >= 1 and y0 >= 1 and x0 < W - 2 and y0 < H - 2 and all_known(mask, x, y, np.int64(1)):
         columns, rows = cubic_weights(p), cubic_weights(q)
-        for c in range(3):
-            total = np.float32(0)
-            for j in range(4):
-                line = np.float32(0)
-                for i in range(4):
-                    line += columns[i] * picture[y0 - 1 + j, x0 - 1 + i, c]
-                total += rows[j] * line
-            colour[c] = total
+        red, green, blue = np.float32(0), np.float32(0), np.float32(0)
+        for j in range(4):
+            line_red, line_green, line_blue = np.float32(0), np.float32(0), np.float32(0)
+            for i in range(4):
+                pixel = picture[y0 - 1 + j, x0 - 1 + i]
+                line_red += columns[i] * pixel[0]
+                line_green += columns[i] * pixel[1]
+                line_blue += columns[i] * pixel[2]
+            red += rows[j] * line_red
+            green += rows[j] * line_green
+            blue += rows[j] * line_blue
+        colour[0], colour[1], colour[2] = red, green, blue
         return
     x1, y1 = min(x0 + 1, W - 1), min(y0 + 1, H - 1)
     one = np.float32(1)

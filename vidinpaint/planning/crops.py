@@ -19,7 +19,13 @@ MAX_FAST_AREA = 110_000  # pixels of a crop up to which a fast camera may enlarg
 
 
 def find_crops(
-    masks: Iterable[tuple[Box, ...]], width: int, height: int, margin: int, reach: int = 0, filled: float = 1.0
+    masks: Iterable[tuple[Box, ...]],
+    width: int,
+    height: int,
+    margin: int,
+    reach: int = 0,
+    filled: float = 1.0,
+    picture: Box | None = None,
 ) -> tuple[Box, ...]:
     """Boxes, sorted and without overlap, that hold all masks of all frames with their margins.
 
@@ -27,6 +33,8 @@ def find_crops(
     margin   smallest distance in pixels from a mask to the edge of its crop
     reach    larger distance in pixels that a fast camera needs, used up to crops of MAX_FAST_AREA. Default: 0
     filled   share of the boxes that is masked, 0 to 1. Default: all of it
+    picture  the part of the frame between black bars, with even edges: the crops of masks in it end there. Default:
+             None, there are none
 
     Edges lie on even pixels or on the edge of the frame, so that they coincide with chroma samples.
     """
@@ -42,7 +50,8 @@ def find_crops(
             if box not in done:
                 done.add(box)
                 least = max(margin, min(reach, _max_reach(box)))
-                crops = _with(crops, _crop_of(box, width, height, least, expansion))
+                limits = picture if picture and picture.intersection(box) == box else Box(0, 0, width, height)
+                crops = _with(crops, _crop_of(box, limits, least, expansion))
     return tuple(sorted(_joined_where_cheap(crops)))
 
 
@@ -53,14 +62,14 @@ def _max_reach(box: Box) -> int:
     return int((math.sqrt(sides**2 - 4 * (box.area - area)) - sides) / 4)
 
 
-def _crop_of(box: Box, width: int, height: int, margin: int, expansion: float) -> Box:
+def _crop_of(box: Box, limits: Box, margin: int, expansion: float) -> Box:
     """The crop for the box of one mask, expanded on each side by a share of its size, and by at least the margin."""
     by_x = max(margin, round(box.width * expansion))
     by_y = max(margin, round(box.height * expansion))
-    crop = box.expanded(by_x, by_y, width, height)
-    left, right = _even_side(crop.x, crop.x + crop.width, width)
-    top, bottom = _even_side(crop.y, crop.y + crop.height, height)
-    return Box(left, top, right - left, bottom - top)
+    crop = box.within(limits).expanded(by_x, by_y, limits.width, limits.height)
+    left, right = _even_side(crop.x, crop.x + crop.width, limits.width)
+    top, bottom = _even_side(crop.y, crop.y + crop.height, limits.height)
+    return Box(limits.x + left, limits.y + top, right - left, bottom - top)
 
 
 def _even_side(start: int, stop: int, length: int) -> tuple[int, int]:

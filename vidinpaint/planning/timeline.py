@@ -6,6 +6,7 @@ from fractions import Fraction
 
 import numpy as np
 
+from vidinpaint.core.window import Box
 from vidinpaint.planning.motion import shift
 from vidinpaint.planning.shots import find_shots
 
@@ -17,12 +18,14 @@ class Timeline:
     pts     int64 (T,) in units of time_base seconds
     shots   half-open frame ranges, in order; frames that nobody looked at are in none
     motion  float32 (T,): shift of each frame from the previous one, relative to the height; 0 where it is unknown
+    picture  the part of the frames between black bars. Default: None, there are none
     """
 
     pts: np.ndarray
     time_base: Fraction
     shots: tuple[tuple[int, int], ...]
     motion: np.ndarray
+    picture: Box | None = None
 
     def __len__(self) -> int:
         return len(self.pts)

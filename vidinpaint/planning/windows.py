@@ -84,6 +84,7 @@ def make_windows(
     settings: WindowSettings,
     motion: np.ndarray | None = None,
     large: bool = False,
+    picture: Box | None = None,
 ) -> tuple[Window, ...]:
     """Windows, in order, such that each frame of the shots belongs to one of them.
 
@@ -92,11 +93,12 @@ def make_windows(
     frame_bytes   bytes of a frame as it is decoded
     motion        float32 (T,): shift of each frame from the previous one, relative to the height. Default: no motion
     large         whether flow is estimated on downscaled frames. Default: False
+    picture       the part of the frames between black bars. Default: None, there are none
 
     The crops of a window hold all masks of its own frames; a window without masks reads no context.
     Raises MaskCoverageError where masks cover a shot completely.
     """
-    planner = _Planner(masks, width, height, frame_bytes, settings, motion, large)
+    planner = _Planner(masks, width, height, frame_bytes, settings, motion, large, picture)
     windows: list[Window] = []
     for shot, (start, stop) in enumerate(shots):
         planner.check_known_pixels(start, stop)
@@ -121,6 +123,7 @@ class _Planner:
     settings: WindowSettings
     motion: np.ndarray | None
     large: bool
+    picture: Box | None
 
     @property
     def memory(self) -> float:
@@ -163,7 +166,7 @@ class _Planner:
         masks = map(self.masks.boxes, range(first, last))
         reach = self._reach(first, last)
         filled = max(map(self._filled, range(first, last)))
-        crops = find_crops(masks, self.width, self.height, self.settings.margin, reach, filled)
+        crops = find_crops(masks, self.width, self.height, self.settings.margin, reach, filled, self.picture)
         if not crops:
             return Window(0, shot, first, last, first, last)
         read_start = self._first_clear(first, max(start, first - context))

@@ -11,9 +11,8 @@ import numpy as np
 
 from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.numerics.laplace import smooth_interpolation
-from vidinpaint.numerics.morphology import dilate
-
-CHUNK = 8  # frames that are solved in one call
+from vidinpaint.numerics.morphology import bounding_box, dilate
+from vidinpaint.numerics.threads import in_threads
 
 
 def close_borders(canvas: Canvas, reach: float) -> Canvas:
@@ -26,30 +25,30 @@ def close_borders(canvas: Canvas, reach: float) -> Canvas:
     inpainted = canvas.source != Source.ORIGINAL
     if reach <= 0 or not inpainted.any():
         return canvas
-    x, y, width, height = cv2.boundingRect(inpainted.any(0).astype(np.uint8))
-    rows, columns = slice(max(0, y - 1), y + height + 1), slice(max(0, x - 1), x + width + 1)
-    pixels = canvas.pixels.copy()
-    for start in range(0, len(pixels), CHUNK):
-        region = (slice(start, start + CHUNK), rows, columns)
-        ground = np.True_ if canvas.doubted is None else ~canvas.doubted[region]
-        pixels[region] = _closed(pixels[region], inpainted[region] & ground, ~inpainted[region] & ground, reach)
+    pixels, shape = canvas.pixels.copy(), inpainted.shape[:0:-1]
+
+    def close(t: int) -> None:
+        box = bounding_box(inpainted[t])
+        if box:
+            region = (t, *box.expanded(1, 1, *shape).slices)
+            ground = np.True_ if canvas.doubted is None else ~canvas.doubted[region]
+            pixels[region] = _closed(pixels[region], inpainted[region] & ground, ~inpainted[region] & ground, reach)
+
+    in_threads(close, range(len(pixels)))
     return Canvas(pixels, canvas.source)
 
 
-def _closed(frames: np.ndarray, masks: np.ndarray, known: np.ndarray, reach: float) -> np.ndarray:
-    """Frames float32 (T, H, W, 3) with the membrane added inside masks, bool (T, H, W).
+def _closed(frame: np.ndarray, mask: np.ndarray, known: np.ndarray, reach: float) -> np.ndarray:
+    """Frame float32 (H, W, 3) with the membrane added inside the mask, bool (H, W).
 
-    known  bool (T, H, W): the pixels around the masks that it has to meet
+    known  bool (H, W): the pixels around the mask that it has to meet
     """
-    borders = dilate(masks, 1, "square") & known
-    steps = np.zeros_like(frames)
-    for step, picture, mask, border in zip(steps, frames, masks, borders):
-        step[border] = (picture - _mean_of_neighbours(picture, mask))[border]
-    membranes = smooth_interpolation(steps, ~borders)
-    for membrane, mask in zip(membranes, masks):
-        depth = cv2.distanceTransform(mask.astype(np.uint8), cv2.DIST_L2, 5) - 1
-        membrane *= np.where(mask, np.exp(-depth / np.float32(reach)), 0).astype(np.float32)[..., None]
-    return np.asarray(np.clip(frames + membranes, 0, 1))
+    border, step = dilate(mask, 1, "square") & known, np.zeros_like(frame)
+    step[border] = (frame - _mean_of_neighbours(frame, mask))[border]
+    membrane = smooth_interpolation(step[None], ~border[None])[0]
+    depth = cv2.distanceTransform(mask.astype(np.uint8), cv2.DIST_L2, 5) - 1
+    membrane *= np.where(mask, np.exp(-depth / np.float32(reach)), 0).astype(np.float32)[..., None]
+    return np.asarray(np.clip(frame + membrane, 0, 1))
 
 
 def _mean_of_neighbours(picture: np.ndarray, mask: np.ndarray) -> np.ndarray:

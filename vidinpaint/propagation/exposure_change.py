@@ -15,6 +15,7 @@ import numpy as np
 
 from vidinpaint.numerics.kernels import kernel
 from vidinpaint.numerics.laplace import push_pull
+from vidinpaint.numerics.median import median
 
 Motion = Callable[[np.ndarray, np.ndarray], np.ndarray]
 """Flow float32 (h, w, 2) from one grey picture uint8 (h, w) to another."""
@@ -122,7 +123,7 @@ def _measured(first: Thumbnail, second: Thumbnail, flow: np.ndarray) -> tuple[Ch
     pairs, covered = _pairs(first, second, flow)
     if len(pairs) < MIN_PAIRS or covered < MIN_SEEN:
         return None, np.ones(1)
-    gain, offset, mean, residual = _line(pairs, np.median(pairs[:, 3:] - pairs[:, :3], axis=0))
+    gain, offset, mean, residual = _line(pairs, median(pairs[:, 3:] - pairs[:, :3]))
     unchanged = np.median(np.abs(pairs[:, 3:] - pairs[:, :3]).max(1))
     return Change(gain, offset, mean, 1.0, float(unchanged / max(np.median(residual), EXACT))), residual
 
@@ -180,7 +181,7 @@ def _line(pairs: np.ndarray, offset: np.ndarray) -> tuple[np.ndarray, np.ndarray
     weight = np.empty(len(pairs))
     for _ in range(ROUNDS):
         residual = np.abs(pairs[:, 3:] - line[0] * pairs[:, :3] - line[1])
-        noise = np.maximum(1.4826 * np.median(residual, axis=0), MIN_NOISE) ** 2
+        noise = np.maximum(1.4826 * median(residual), MIN_NOISE) ** 2
         _fit_line(pairs, residual, noise, weight, line)
     gain, offset, mean = line
     return gain, offset, mean, np.abs(pairs[:, 3:] - gain * pairs[:, :3] - offset).max(1)

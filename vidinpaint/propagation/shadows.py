@@ -9,6 +9,7 @@ before and after decides, carried along with the object.
 import cv2
 import numpy as np
 
+from vidinpaint.numerics.channels import channel_max, channel_mean, channel_min
 from vidinpaint.numerics.morphology import bounding_box, dilate, parts_at
 from vidinpaint.numerics.threads import in_threads
 
@@ -59,7 +60,7 @@ def _below(mask: np.ndarray) -> np.ndarray:
 
 def _umbra(frame: np.ndarray, mask: np.ndarray) -> np.ndarray:
     """bool (H, W): what lies right under an object's lowest quarter, and is much darker than the rest of the frame."""
-    rows, brightness, result = np.flatnonzero(mask.any(1)), frame.mean(2), np.zeros_like(mask)
+    rows, brightness, result = np.flatnonzero(mask.any(1)), channel_mean(frame), np.zeros_like(mask)
     if len(rows) and not mask.all():
         dark = brightness < MAX_UMBRA * brightness[~mask].mean()
         lowest = slice((rows[0] + 3 * rows[-1]) // 4, None)
@@ -89,9 +90,9 @@ def _darkened(
     frame, background = frame * known, background * known
     gains = (_average(frame * background, side) + floor) / (_average(background * background, side) + floor)
     difference, unexplained = (
-        _average(np.square(frame - factor * background).mean(2), side) for factor in (np.float32(1), gains)
+        _average(channel_mean(np.square(frame - factor * background)), side) for factor in (np.float32(1), gains)
     )
-    gain, tint = gains.mean(2), gains.max(2) / np.maximum(gains.min(2), floor)
+    gain, tint = channel_mean(gains), channel_max(gains) / np.maximum(channel_min(gains), floor)
     even = (gain > MIN_GAIN) & (tint < MAX_TINT) & (unexplained < MAX_UNEXPLAINED**2 * difference)
     return np.asarray(compared & (gain < MAX_GAIN) & (even | contact))
 

@@ -6,10 +6,12 @@ is apart from the object some frames earlier or later is not a part of it, even 
 
 import itertools
 from collections.abc import Iterable
+from functools import reduce
 
 import cv2
 import numpy as np
 
+from vidinpaint.numerics.channels import channel_max
 from vidinpaint.numerics.morphology import dilate, parts_at
 from vidinpaint.numerics.threads import in_threads
 
@@ -102,8 +104,8 @@ def _difference(frame: np.ndarray, background: np.ndarray, compared: np.ndarray)
     height, width = frame.shape[:2]
     around, counted = cv2.copyMakeBorder(background, 1, 1, 1, 1, cv2.BORDER_REPLICATE), compared.astype(np.float32)
     shifted = (around[dy : dy + height, dx : dx + width] for dy in range(3) for dx in range(3))
-    totals = [_average(np.abs(frame - one).max(2) * counted) for one in shifted]
-    return np.asarray(np.min(totals, axis=0) / np.maximum(_average(counted), np.float32(0.1)))
+    totals = [_average(channel_max(cv2.absdiff(frame, one)) * counted) for one in shifted]
+    return np.asarray(reduce(np.minimum, totals) / np.maximum(_average(counted), np.float32(0.1)))
 
 
 def _average(values: np.ndarray) -> np.ndarray:

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from vidinpaint.core.flow_pair import FlowPair, camera_motion
+from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.numerics.kernels import inner, kernel, run_in_ranges
 from vidinpaint.numerics.mask_pixels import MaskPixels
 from vidinpaint.numerics.warping import all_known, around, bilinear_hop, on_grid, sample_colour
@@ -81,7 +81,7 @@ def find_candidates(
         hops=np.zeros((count, 2), np.int32),
         colour=np.zeros((count, 2, 3), np.float32),
     )
-    camera = camera_motion(flow.forward), camera_motion(flow.backward)
+    camera = flow.camera
     ways = _Ways(
         (flow.forward, flow.backward),
         (flow.forward_error, flow.backward_error),

@@ -61,9 +61,10 @@ class ReferenceSet:
 
     def __init__(self, read: Callable[[], Sequence[ShotFrame]], synthesise: InpaintImage) -> None:
         self._read = read
-        self._synthesise = synthesise
+        self.synthesise = synthesise
         self._alignments = _Alignments()
         self._undisturbed: dict[int, float] = {}
+        self._masks: Mapping[int, np.ndarray] = {}
 
     @property
     def alignments(self) -> Homographies:
@@ -77,15 +78,28 @@ class ReferenceSet:
         """Start from the homographies that an earlier run has found, which takes half the time."""
         self._alignments = _Alignments(found)
 
+    def leave_to_window(self, masks: Mapping[int, np.ndarray]) -> None:
+        """Hide what a window masks, also shadows, and leave to it what no reference frame shows.
+
+        For a shot that is one window, before anything is completed: what its own frames show surrounds what is
+        synthesised. masks: bool (H, W) by the index of the frame.
+        """
+        self._masks = masks
+
     @cached_property
     def frames(self) -> tuple[ReferenceFrame, ...]:
         """All reference frames, completed."""
-        alignments = self._alignments
-        frames = [frame for frame in self._read() if not frame.mask.all()]
-        references = [ReferenceFrame.of(frame) for frame in self._judged(frames)]
-        undisturbed = np.array([self._undisturbed[frame.index] for frame in frames])
-        incomplete = tuple(references)
-        references = in_threads(partial(_complete, sources=incomplete, alignments=alignments), references)
+        read = (replace(frame, mask=frame.mask | self._masks.get(frame.index, False)) for frame in self._read())
+        frames = self._judged([frame for frame in read if not frame.mask.all()])
+        incomplete = tuple(ReferenceFrame.of(frame) for frame in frames)
+        references = in_threads(partial(_complete, sources=incomplete, alignments=self._alignments), incomplete)
+        if not self._masks:
+            references = self._without_gaps(references)
+        return tuple(replace(reference, frame=_half_precision(reference.frame)) for reference in references)
+
+    def _without_gaps(self, references: list[ReferenceFrame]) -> list[ReferenceFrame]:
+        """What none of them shows is synthesised in one of them, and carried to the others; until nothing is left."""
+        undisturbed = np.array([self._undisturbed[reference.frame.index] for reference in references])
         for _ in references:
             unknown = [int(reference.frame.mask.sum()) for reference in references]
             if not any(unknown):
@@ -95,8 +109,9 @@ class ReferenceSet:
             if undisturbed.min() < 1:  # it is better at any cost than a copy of what passes by
                 synthesised = replace(synthesised, frame=replace(synthesised.frame, is_plate=True))
             references[largest] = synthesised
-            references = in_threads(partial(_complete, sources=(synthesised,), alignments=alignments), references)
-        return tuple(replace(reference, frame=_half_precision(reference.frame)) for reference in references)
+            complete = partial(_complete, sources=(synthesised,), alignments=self._alignments)
+            references = in_threads(complete, references)
+        return references
 
     def _judged(self, frames: Sequence[ShotFrame]) -> list[ShotFrame]:
         """The frames without what passes by where others need the background; see `undisturbed`."""
@@ -139,7 +154,7 @@ class ReferenceSet:
 
     def _synthesised(self, reference: ReferenceFrame) -> ReferenceFrame:
         mask = reference.frame.mask
-        pixels = self._synthesise(reference.frame.pixels, mask)
+        pixels = self.synthesise(reference.frame.pixels, mask)
         whole = Box(0, 0, mask.shape[1], mask.shape[0])
         return reference.with_pixels(whole, pixels, mask, np.full(mask.shape, Source.SYNTHESISED, np.uint8))
 

@@ -24,12 +24,15 @@ class MatchExposure(Settings):
     phase: ClassVar[Phase] = "compute"
 
     def __call__(self, clip: Clip, mask: np.ndarray, crop_mask: np.ndarray) -> Levels:
-        if not self.on or not crop_mask.any():
-            return Levels.none(len(clip))
-        size = thumbnail_size(clip.height, clip.width)
-        thumbnails = in_threads(lambda t: Thumbnail.of(*downscaled_rgb(clip, t, mask[t], size)), range(len(clip)))
-        with one_opencv_thread():
-            return match_exposure(thumbnails, Dis().between)
+        return exposure_of(clip, mask) if self.on and crop_mask.any() else Levels.none(len(clip))
+
+
+def exposure_of(clip: Clip, masks: np.ndarray) -> Levels:
+    """The exposure of every frame, measured outside the masks bool (T, H, W)."""
+    size = thumbnail_size(clip.height, clip.width)
+    thumbnails = in_threads(lambda t: Thumbnail.of(*downscaled_rgb(clip, t, masks[t], size)), range(len(clip)))
+    with one_opencv_thread():
+        return match_exposure(thumbnails, Dis().between)
 
 
 @dataclass(frozen=True)

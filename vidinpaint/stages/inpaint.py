@@ -10,8 +10,9 @@ from vidinpaint.core.clip import Clip
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import setting
-from vidinpaint.core.window import Box, Window
+from vidinpaint.core.window import Box, Plan, Window
 from vidinpaint.inpainters.interface import VideoInpainter, inpaint_frames
+from vidinpaint.masks.fit import MaskFit
 from vidinpaint.numerics.laplace import smooth_interpolation
 from vidinpaint.propagation.synthesise import InpaintImage, synthesise_remaining
 from vidinpaint.propagation.thin_parts import come_and_go
@@ -48,7 +49,9 @@ class Inpaint(UsesInpainters):
         self,
         clip: Clip,
         mask: np.ndarray,
+        mask_fit: MaskFit,
         crop: Box,
+        plan: Plan,
         window: Window,
         propagated: Canvas,
         flow: FlowPair,
@@ -68,6 +71,9 @@ class Inpaint(UsesInpainters):
         many = np.count_nonzero(unknown) > (MIN_UNFILLED_THIN if is_thin else MIN_UNFILLED) * inpainted
         owned = clip.cut(window.start, window.stop)
         synthesise = image_synthesis(self.method, self.options, self.detail)
+        if many and mask_fit.follows and _has_shot_alone(window, plan):
+            reference_frames.leave_to_window(dict(enumerate(mask, window.read_start)))
+            synthesise = reference_frames.synthesise
         key_frames = _KeyFrames(owned, mask[window.owned], crop, reference_frames if many else None, synthesise)
         remainder = image_synthesis(self.remainder_method, self.options, 1.0)
         origin = synthesise_remaining(
@@ -114,6 +120,12 @@ class _KeyFrames:
         whole = Box(0, 0, frame.width, frame.height)
         mask = self._mask[number : number + 1]
         return ShotFrame.of(index, rgb_from_planes(frame, whole, mask)[0], mask[0])
+
+
+def _has_shot_alone(window: Window, plan: Plan) -> bool:
+    """Whether a window has read its whole shot, and no other one inpaints any of it, whose result has to agree."""
+    inpainting = [other.index for other in plan.windows if other.shot == window.shot and other.crops]
+    return inpainting == [window.index] and plan.shots[window.shot] == (window.read_start, window.read_stop)
 
 
 def _prevailing(source: np.ndarray) -> Source:

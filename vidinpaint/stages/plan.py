@@ -60,7 +60,8 @@ class MakePlan(WindowSettings):
         info = reader.info
         frame_bytes = info.format.frame_bytes(info.height, info.width)
         large = downscaling_steps(info.width, info.height, LONGEST) > 0
-        return make_windows(shots, masks, info.width, info.height, frame_bytes, self, timeline.motion, large)
+        size = info.width, info.height
+        return make_windows(shots, masks, *size, frame_bytes, self, timeline.motion, large, timeline.picture)
 
 
 def _note(memory: float, usual: float) -> str:

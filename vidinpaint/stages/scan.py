@@ -1,7 +1,7 @@
 """Scan: reads the frames of the clip once, at low resolution."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from fractions import Fraction
 from typing import ClassVar
 
@@ -14,9 +14,11 @@ from vidinpaint.core.ranges import Range, merged
 from vidinpaint.masks.specs import MaskSpec
 from vidinpaint.masks.timing import frames_between
 from vidinpaint.numerics.threads import made_ahead
+from vidinpaint.planning.black_bars import BlackBars
 from vidinpaint.planning.timeline import Timeline, joined, make_timeline
 from vidinpaint.video.files.reader import FileReader
 from vidinpaint.video.readers import Reader, ScannedFrame
+from vidinpaint.video.thumbnails import thumbnail
 
 _SURROUNDINGS = Fraction(5)  # seconds before and behind a mask from which its background may be taken
 _AHEAD = 64  # frames that are decoded while others are compared; only small pictures of them are kept
@@ -38,14 +40,24 @@ class Scan:
     ) -> Timeline:
         """With closed groups, of which those without a mask are kept: only the frames around the masks' times."""
         progress.begin("scan", None)
+        bars = BlackBars()
 
         def timeline(frames: Iterator[ScannedFrame]) -> Timeline:
             def watched() -> Iterator[tuple[int, np.ndarray]]:
                 for scanned in made_ahead(frames, _AHEAD):
                     progress.advance(1)
+                    bars.watch(scanned.pts, scanned.grey)
                     yield scanned.pts, scanned.grey
 
             return make_timeline(watched(), reader.info.time_base)
+
+        def with_picture(timeline: Timeline) -> Timeline:
+            def luma(pts: int) -> np.ndarray:
+                frame = int(np.searchsorted(timeline.pts, pts))
+                clip = reader.read(timeline.pts, frame, frame + 1)
+                return thumbnail([plane[0] for plane in clip.planes], clip.format, clip.height)
+
+            return replace(timeline, picture=bars.picture(luma))
 
         if closed_groups and isinstance(reader, FileReader) and not reader.strict:
             pts = closed_groups.pts
@@ -53,8 +65,8 @@ class Scan:
             if sum(stop - start for start, stop in parts) < len(pts):
                 timelines = [timeline(reader.scan_part(int(pts[start]), int(pts[stop - 1]))) for start, stop in parts]
                 if all(np.array_equal(one.pts, pts[slice(*part)]) for one, part in zip(timelines, parts)):
-                    return joined(timelines, parts, pts, reader.info.time_base)
-        return timeline(reader.scan())
+                    return with_picture(joined(timelines, parts, pts, reader.info.time_base))
+        return with_picture(timeline(reader.scan()))
 
 
 def _around_masks(specs: Sequence[MaskSpec], groups: ClosedGroups, reader: FileReader) -> tuple[Range, ...]:

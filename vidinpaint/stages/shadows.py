@@ -14,13 +14,12 @@ from vidinpaint.flow.dis import Dis
 from vidinpaint.flow.estimate import background_flow, flow_around, passing_by
 from vidinpaint.masks.fit import MaskFit
 from vidinpaint.numerics.morphology import dilate
-from vidinpaint.numerics.threads import one_opencv_thread
-from vidinpaint.propagation.exposure import match_exposure
-from vidinpaint.propagation.exposure_change import Thumbnail
+from vidinpaint.numerics.threads import in_threads, one_opencv_thread
 from vidinpaint.propagation.propagate import STRICT, propagate_once
 from vidinpaint.propagation.resting import propagate_at_rest
 from vidinpaint.propagation.shadows import shadows
 from vidinpaint.propagation.things_beside import ThingsBeside, apart
+from vidinpaint.stages.exposure import exposure_of
 from vidinpaint.video.pixels.colour import downscaled_rgb
 
 SIZE = 320  # longer side, in pixels, of the frames that are compared: shadows are large and soft
@@ -73,13 +72,13 @@ class IncludeShadows(Settings):
         scale = min(1.0, SIZE / max(clip.width, clip.height))
         size = max(1, round(clip.width * scale)), max(1, round(clip.height * scale))
         with one_opencv_thread():
-            small = [downscaled_rgb(clip, t, mask, size) for t, mask in enumerate(object_mask)]
-            levels = match_exposure([Thumbnail.of(*one) for one in small], Dis().between)
-            frames = levels.level(np.stack([pixels for pixels, _ in small]))
+            small = in_threads(lambda t: downscaled_rgb(clip, t, object_mask[t], size), range(len(clip)))
+            frames = exposure_of(clip, object_mask).level(np.stack([pixels for pixels, _ in small]))
             masks = np.stack([share < ALL_KNOWN for _, share in small])
             found = _found(frames, masks, round(self.reach * size[1]), belongings)
         shape = clip.width, clip.height
-        return np.stack([_without_islands(mask | _enlarged(shadow, shape)) for mask, shadow in zip(object_mask, found)])
+        both = zip(object_mask, found)
+        return np.stack(in_threads(lambda one: _without_islands(one[0] | _enlarged(one[1], shape)), both))
 
 
 def _lower_parts(masks: np.ndarray) -> np.ndarray:
@@ -103,10 +102,12 @@ def _found(frames: np.ndarray, masks: np.ndarray, reach: int, belongings: Belong
         hidden = near | others
         pixels, unknown = np.where(hidden[..., None], np.float32(0), frames), hidden.copy()
         propagate_at_rest(pixels, unknown)
-        if unknown.any():
-            around = around or flow_around(Dis(), pixels, unknown)
-            propagate_once(pixels, unknown, background_flow(around, unknown), STRICT)
-        found = found | belongings(frames, pixels, joined, near & ~others & ~unknown, passing) & ~others
+        missing = unknown & ~joined  # what is under the masks is not compared
+        if missing.any():
+            around = around or flow_around(Dis(), pixels, unknown)  # without the shadow, which moves with the object
+            propagate_once(pixels, missing, background_flow(around, unknown), STRICT, doubted=unknown)
+        seen = near & ~joined & ~others & ~missing
+        found = found | belongings(frames, pixels, joined, seen, passing) & ~others
         if not (found & ~joined).any():
             break
     return found

@@ -50,6 +50,16 @@ def test_a_dark_strip_of_the_scene_is_not_taken_for_a_shaded_box() -> None:
     assert (mask & ~letters).sum() <= 0.5 * letters.sum()
 
 
+def test_a_streak_that_comes_with_the_line_but_from_the_edge_of_the_frame_is_not_masked() -> None:
+    frames = background(FRAMES, 3)
+    frames[8:33, 130:160, :300] //= 2
+    text = text_layer("Anna?", 220, 150, 3)
+    found = Text().detect(footage(blend(frames, text, lambda frame: float(8 <= frame < 33))))
+    mask = draw(found, 20, 21, *frames.shape[1:3])[0]
+    assert mask[130:160, 220:290].any()
+    assert not mask[:, :150].any()
+
+
 def test_activity_tells_a_new_picture_from_one_that_goes_on() -> None:
     frames = np.concatenate([background(12, 0), background(12, 0, seed=1)])
     grey = np.stack([cv2.cvtColor(frame, cv2.COLOR_RGB2GRAY) for frame in frames])

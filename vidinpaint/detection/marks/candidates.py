@@ -86,7 +86,7 @@ def moving_candidates(
         for candidate in grouped(gradients, certain, ~border.pixels)
         if _sure(gradients, picture, candidate, least)
         and border.near[candidate.box.slices][candidate.edges].mean() < MAX_NEAR_BORDER
-        and _moves_around(picture, candidate.box)
+        and _moves_around(picture, candidate.box, border)
     ]
     alike = np.where(certain & ~border.near & ~_long_lines(gradients, certain), gradients.significance, 0)
     return joined(_outstanding(found, alike), MAX_AREA * certain.size)
@@ -262,11 +262,13 @@ def stands_still(gradients: Gradients, without: Box | None = None, limit: float 
     return not still.size or bool(still.mean() > limit)
 
 
-def _moves_around(gradients: Gradients, box: Box) -> bool:
-    """Whether the picture around a box moves, or else that of the whole frame."""
+def _moves_around(gradients: Gradients, box: Box, border: Border) -> bool:
+    """Whether the picture around a box moves, or else that of the whole frame; black bars nearby never do."""
     if stands_still(gradients, box if box.area < SMALL * gradients.energy.size else None):
         return False
-    ring = _ring(box, gradients.energy.shape)
+    rows, columns = _ring(box, gradients.energy.shape)
+    inside = ~border.pixels[rows, columns]
+    ring = rows[inside], columns[inside]
     strength, energy, error = gradients.strength[ring], gradients.energy[ring], gradients.error[ring]
     still = (strength > SIGNIFICANCE / 2 * error) & (strength > STRENGTH / 2)
     if not still.size or still.mean() > MAX_STILL_AROUND:

@@ -11,6 +11,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.detection.text.statistics import LineStatistics
+from vidinpaint.numerics.median import median
 
 SECTORS = 8  # directions that are told apart: shadows lie in one of them
 FARTHEST = 0.35  # how far an outline or a shadow may reach, in heights of the line
@@ -45,10 +46,10 @@ class _Rings:
         beyond = np.full((SECTORS, 1), np.median(far) if far.size >= FEW else np.nan)
         near = self.usable & (self.distance >= 1) & (self.distance <= self.farthest)
         cell = self.sector[near] * self.farthest + self.distance[near] - 1
-        order = np.argsort(cell, kind="stable")
+        order, chosen = np.argsort(cell, kind="stable"), values[near]
         for part in np.split(order, np.flatnonzero(np.diff(cell[order])) + 1):
             if len(part) >= FEW:
-                medians.flat[cell[part[0]]] = np.median(values[near][part])
+                medians.flat[cell[part[0]]] = median(chosen[part])
         medians = _smooth(medians)
         last = medians[:, -max(1, self.farthest // 3) :]
         known = np.isfinite(last)

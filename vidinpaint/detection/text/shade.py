@@ -26,6 +26,7 @@ CLEAR = 0.85, 0.6
 """Mean evidence along a long side and both short ones, from which a box is its own if there are no such frames."""
 SAME = 0.05  # by which rows that show the same step differ in their evidence; the side is in their middle
 HALF = 0.5  # of the mean evidence along a side: columns with less are more likely to be beside the box
+ASIDE = 3.0  # heights of a line, from which text is not farther from the edge of the frame if only that end is there
 REACH = 0.75  # heights of a line's box, from which a side is not farther from the text
 OVERLAP = 0.1  # heights of a line's box beyond the middle between two lines: boxes of single lines may overlap
 MARGIN = 0.1  # of the height of a line's box, in which there may be a side of the shaded one
@@ -105,7 +106,15 @@ def _fitted(down: Steps, across: Steps, text: Box, room: _Room, ground: np.ndarr
     above = max(upper[0], UNKNOWN if room.above == 0 else 0.0)
     below = max(lower[0], UNKNOWN if room.below == len(down.seen) - 1 else 0.0)
     enough = evidence + above + below + before + behind >= 5 * EACH
-    return evidence if enough else 0.0, certain, Box(left, top, right - left, bottom - top)
+    box = Box(left, top, right - left, bottom - top)
+    return evidence if enough and not _is_streak(box, text, len(ground)) else 0.0, certain, box
+
+
+def _is_streak(box: Box, text: Box, width: int) -> bool:
+    """Whether a box ends at one edge of the frame only, far from the text, as what passes by blurred seems to."""
+    to_left, to_right = box.x == 0, box.x + box.width == width
+    far = text.x if to_left else width - text.x - text.width
+    return to_left != to_right and far > ASIDE * text.height
 
 
 def _side(profile: np.ndarray, near: int) -> int:

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-STEP = 4.0  # grey levels across a side; larger steps are no better evidence
+LARGEST = 8  # sum of two pixels' grey levels, across a side; larger steps are no better evidence
 
 
 class Steps(NamedTuple):
@@ -41,7 +41,10 @@ def steps(present: np.ndarray, absent: np.ndarray) -> Steps:
 
 def _mean_steps(grey: np.ndarray) -> np.ndarray:
     """float32 (h + 1, w), -1 to 1: how the luma rises from the two rows before each row to this and the next one."""
-    pairs = grey[:, 1:].astype(np.int16) + grey[:, :-1]
     rises = np.zeros((grey.shape[1] + 1, grey.shape[2]), np.float32)
-    rises[2:-2] = np.clip((pairs[:, 2:] - pairs[:, :-2]) / np.float32(2 * STEP), -1, 1).mean(0)
+    total = np.zeros((max(0, grey.shape[1] - 3), grey.shape[2]), np.int16)
+    for frame in grey:
+        pairs = frame[1:].astype(np.int16) + frame[:-1]
+        total += np.clip(pairs[2:] - pairs[:-2], -LARGEST, LARGEST)
+    rises[2:-2] = total / np.float32(LARGEST * len(grey))
     return rises

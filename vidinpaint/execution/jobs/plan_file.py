@@ -47,12 +47,14 @@ def _timeline_json(timeline: Timeline) -> dict[str, Any]:
         "time_base": str(timeline.time_base),
         "shots": timeline.shots,
         "motion": timeline.motion.tolist(),  # float32 to float64 and back is exact
+        "picture": timeline.picture and astuple(timeline.picture),
     }
 
 
 def _timeline(written: dict[str, Any]) -> Timeline:
     pts, motion = np.array(written["pts"], np.int64), np.array(written["motion"], np.float32)
-    return Timeline(pts, Fraction(written["time_base"]), _ranges(written["shots"]), motion)
+    picture = written["picture"] and Box(*written["picture"])
+    return Timeline(pts, Fraction(written["time_base"]), _ranges(written["shots"]), motion, picture)
 
 
 def _detections_json(detections: Detections) -> dict[str, Any]:

@@ -38,7 +38,8 @@ def compensate_camera(
     disagreeing = 1 - agreed.sum((1, 2)) / np.maximum(known[:-1].sum((1, 2)), 1)
     own, camera = _camera(forward, agreed)
     jump = np.abs(own - camera).max(1) > np.maximum(MIN_JUMP, MIN_JUMP_SHARE * np.abs(camera).max(1))
-    pairs = np.flatnonzero(((disagreeing > MAX_DISAGREEING) | jump) & (np.abs(camera).max(1) > MIN_MOTION))
+    doubtful = ((disagreeing > MAX_DISAGREEING) | jump) & known[:-1].any((1, 2))
+    pairs = np.flatnonzero(doubtful & (np.abs(camera).max(1) > MIN_MOTION))
     if not len(pairs):
         return
     moved = np.stack([frame for pair in pairs for frame in (frames[pair], _shifted(frames[pair + 1], camera[pair]))])

@@ -12,6 +12,7 @@ from tests.scenes import pan
 from vidinpaint import inpaint
 from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.core.flow_pair import NOT_FOLLOWED
+from vidinpaint.flow.dis import Dis
 from vidinpaint.networks.raft import Raft as RaftNetwork
 from vidinpaint.stages.flow import EstimateFlow
 from vidinpaint.weights import catalogue
@@ -89,3 +90,18 @@ def test_beside_places_at_rest_motion_is_estimated_around_thin_masks_too() -> No
     assert flow.step == 2
     assert (flow.forward_error[:, 40, 10:12] < NOT_FOLLOWED).all()
     assert (flow.forward_error[:, :, 120:] == NOT_FOLLOWED).all()
+
+
+@pytest.mark.parametrize(("height", "rows", "sparse"), [(720, 8, True), (720, 80, False), (360, 8, False)])
+def test_fewer_patches_are_matched_only_around_thin_masks_in_large_frames(
+    monkeypatch: pytest.MonkeyPatch, height: int, rows: int, sparse: bool
+) -> None:
+    used, between = set(), Dis.between
+    monkeypatch.setattr(Dis, "between", lambda self, *pair: used.add(self.sparse) or between(self, *pair))
+    world = cv2.resize(np.random.default_rng(0).random((20, 26, 3), np.float32), (208, 160))
+    frames = np.stack([world[:, 4 * t : 4 * t + 192] for t in range(3)])
+    source = np.full(frames.shape[:3], Source.ORIGINAL, np.uint8)
+    source[:, 40 : 40 + rows, 50:140] = Source.UNFILLED
+    flow = EstimateFlow()(SimpleNamespace(width=height * 16 // 9, height=height), Canvas(frames, source))
+    assert used == {sparse}
+    assert np.median(flow.forward[..., 0]) == pytest.approx(-4, abs=0.2)

@@ -25,10 +25,15 @@ class Dis(FlowMethod):
 
     preset: str = setting("medium", "Accuracy; medium is the best.", choices=PRESETS)
     finest: int = setting(-1, "Halvings of the frame for the finest estimate; -1: as the preset.", low=-1, high=4)
+    sparse: bool = setting(False, "Whether fewer patches are matched, in fewer rounds: twice as fast.", internal=True)
 
     def for_downscaled(self, times: int) -> "Dis":
         """See `FlowMethod`."""
         return replace(self, finest=max(0, self._finest - times))
+
+    def for_thin_masks(self) -> "Dis":
+        """See `FlowMethod`. Under subtitles of five clips, PSNR changed by -.2 to .1 dB; under boxes by up to -1.8."""
+        return replace(self, sparse=self.preset == "medium")
 
     @property
     def _finest(self) -> int:
@@ -51,6 +56,10 @@ class Dis(FlowMethod):
         """Flow float32 (H, W, 2) from one grey picture uint8 (H, W) to another; inside `one_opencv_thread`."""
         search = cv2.DISOpticalFlow.create(PRESETS.index(self.preset))
         search.setFinestScale(self._finest)
+        if self.sparse:
+            search.setPatchStride(5)
+            search.setGradientDescentIterations(12)
+            search.setVariationalRefinementIterations(3)
         height, width = first.shape
         bottom, right = max(0, MIN_SIDE - height), max(0, MIN_SIDE - width)
         if bottom or right:

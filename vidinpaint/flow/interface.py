@@ -22,6 +22,10 @@ class FlowMethod(Settings, ABC):
         """The method for frames halved `times` times, with settings that keep its flow as exact as possible there."""
         return self
 
+    def for_thin_masks(self) -> "FlowMethod":
+        """The method for letters and other thin masks in large frames, where less exact flow does as well."""
+        return self
+
 
 class FlowCompletion(ABC):
     """Completes flow under masks with the help of a network."""

@@ -10,6 +10,7 @@ Both are tested on known pixels close by, in every frame:
 import cv2
 import numpy as np
 
+from vidinpaint.numerics.channels import channel_mean
 from vidinpaint.numerics.laplace import ROUGH, smooth_interpolation
 from vidinpaint.numerics.morphology import bounding_box, changed, distance_outside, parts_at
 from vidinpaint.numerics.threads import in_threads
@@ -66,7 +67,7 @@ def weigh_thin_parts(frames: np.ndarray, masks: np.ndarray, pixels: np.ndarray, 
         tested[shift:, shift:] = part[:-shift, :-shift] & ~mask[shift:, shift:]
         smooth = smooth_interpolation(frame[None], mask[None], ROUGH)[0]
         restored = smooth_interpolation(frame[None], (mask | tested)[None], ROUGH)[0]
-        error = _mean_around(np.square(restored - frame).mean(-1), tested, UNTESTED_ERROR, FEW)
+        error = _mean_around(channel_mean(np.square(restored - frame)), tested, UNTESTED_ERROR, FEW)
         differs = _mean_around(mismatch[region], np.isfinite(mismatch[region]), UNTESTED_MISMATCH)
         ratio = differs / np.maximum(PREFERENCE * error, np.float32(1e-9))
         share = weight[region]

@@ -25,6 +25,7 @@ from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.propagation.motion_choice import follows_background, follows_object
 from vidinpaint.propagation.propagate import propagate
 from vidinpaint.propagation.synthesise import synthesise_remaining
+from vidinpaint.propagation.thin_parts import thin_parts
 from vidinpaint.weights.catalogue import portable
 
 MARGIN = 64  # pixels around what is unknown in which things may move
@@ -76,18 +77,20 @@ class EstimateFlow(Settings):
         steps = downscaling_steps(clip.width, clip.height, self.longest)
         frames, unknown = downscaled(at_rest.pixels, unknown, steps)
         follows = follows_object(at_rest.source != Source.ORIGINAL)
+        method: FlowMethod = self._build_method(self.method).for_downscaled(steps)
+        if steps and not follows and np.array_equal(thin_parts(unknown, clip.height >> steps), unknown):
+            method = method.for_thin_masks()
         if not (at_rest.source == Source.PROPAGATED).any():
-            return self._estimate(frames, unknown, steps, follows).scaled(1 << steps)
+            return self._estimate(method, frames, unknown, follows).scaled(1 << steps)
         # the camera rests, and so does what is farther away
         around = _surroundings(at_rest.unfilled, steps, *unknown.shape[1:])
         region = (slice(None), *around.slices)
         near, hidden = np.ascontiguousarray(frames[region]), np.ascontiguousarray(unknown[region])
-        flow = self._estimate(near, hidden, steps, follows)
+        flow = self._estimate(method, near, hidden, follows)
         return flow.placed(around, *unknown.shape[1:]).scaled(1 << steps)
 
-    def _estimate(self, frames: np.ndarray, mask: np.ndarray, steps: int, follows: bool) -> FlowPair:
+    def _estimate(self, method: FlowMethod, frames: np.ndarray, mask: np.ndarray, follows: bool) -> FlowPair:
         """follows: whether the mask follows an object, beside which lie its shadow and its soft edge."""
-        method: FlowMethod = self._build_method(self.method).for_downscaled(steps)
         first = first_flow(method, frames, mask, self._initial_guess(), follows)
         flow = first.background if follows_background(frames, mask, first) else first.completed
         del first  # large, and no longer needed

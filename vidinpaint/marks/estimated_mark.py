@@ -5,7 +5,8 @@ from dataclasses import dataclass
 import numpy as np
 
 from vidinpaint.core.window import Box
-from vidinpaint.marks.estimation import Estimate, estimate, nothing
+from vidinpaint.marks.estimate import Estimate, nothing
+from vidinpaint.marks.estimation import estimate
 from vidinpaint.marks.opacity_over_time import Read, follow_opacity, opacity_factors, settled, steadied, told_by
 from vidinpaint.marks.template import Template
 from vidinpaint.numerics.morphology import bounding_box
@@ -66,15 +67,16 @@ def estimate_mark(read: Read, mask: np.ndarray, shots: tuple[tuple[int, int], ..
     """
     count = int(np.clip(_VALUES // (3 * mask.size), _MIN_FRAMES, FRAMES))
     chosen = np.array(choose_frames(shots, length, count))
+    shot_of = np.searchsorted([stop for _, stop in shots], chosen, side="right")
     frames = read(chosen.tolist())
-    found = estimate(frames, mask)
-    if not found.support.any():
+    found = estimate(frames, mask, shot_of)
+    if not found.layers:
         return EstimatedMark(found, np.zeros(length, np.float32), chosen, frames)
     factors = settled(*steadied(chosen, *opacity_factors(frames, found.template, found.support)))
     full = factors > _FADED * float(np.median(factors[factors > np.median(factors) / 2]))
     if not full.all() and np.count_nonzero(full) >= min(_MIN_FRAMES, len(full)):
-        found = estimate(frames[full], mask)
-        if not found.support.any():
+        found = estimate(frames[full], mask, shot_of[full])
+        if not found.layers:
             return EstimatedMark(found, np.zeros(length, np.float32), chosen, frames)
     known = told_by(chosen.tolist(), frames, found.template, found.support)
     opacity = follow_opacity(read, known, length, found.template, found.support)

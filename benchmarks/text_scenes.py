@@ -189,7 +189,7 @@ def random_look(random: Random, fonts: dict[str, list[str]], size: float) -> tup
     return look, script
 
 
-def _words(random: Random, letters: int, script: str) -> str:
+def random_words(random: Random, letters: int, script: str) -> str:
     if script != "latin":
         return "".join(random.choice(list(HAN if script == "han" else HANGUL), max(2, letters // 2)))
     first = int(random.integers(len(WORDS)))
@@ -200,7 +200,7 @@ def _words(random: Random, letters: int, script: str) -> str:
 def _drawn(random: Random, look: Look, script: str, count: int, width: int) -> tuple[np.ndarray, np.ndarray]:
     """Colour and opacity of some lines, as wide as the frame, without what is empty above and below."""
     letters = max(3, int(0.85 * width / (0.6 * look.size)))
-    lines = tuple(_words(random, int(random.integers(2, letters + 1)), script) for _ in range(count))
+    lines = tuple(random_words(random, int(random.integers(2, letters + 1)), script) for _ in range(count))
     height = int((SPACING * count + 1.6) * look.size)
     colour, opacity = drawn(
         replace(look, size=look.size / height), lines, height, width, bottom=0.8 * look.size / height

@@ -50,15 +50,13 @@ def test_frames_without_the_mark_are_left_out_of_the_estimate_and_told():
     assert 13 <= around.x <= 19
 
 
-def test_a_template_that_the_edges_of_a_still_picture_contradict_is_refused(monkeypatch: pytest.MonkeyPatch):
+def test_a_steady_mark_has_its_full_opacity_though_its_edges_seem_stronger(monkeypatch: pytest.MonkeyPatch):
     frames = blended(still(), mark(0.6))
-    right = estimate(frames, box(), np.zeros(len(frames), int))
-    half = replace(right, template=replace(right.template, alpha=right.template.alpha / 2))
-    for found, known in ((right, True), (half, False)):
-        monkeypatch.setattr("vidinpaint.marks.estimated_mark.estimate", lambda *_, found=found: found)
-        result = estimate_mark(lambda numbers: frames[list(numbers)], box(), ((0, len(frames)),), len(frames))
-        assert bool(result.estimate.layers) == known
-        assert result.opacity.any() == known
+    right = estimate(frames, box())
+    weaker = replace(right, template=replace(right.template, alpha=0.7 * right.template.alpha))
+    monkeypatch.setattr("vidinpaint.marks.estimated_mark.estimate", lambda *_: weaker)
+    found = estimate_mark(lambda numbers: frames[list(numbers)], box(), ((0, len(frames)),), len(frames))
+    assert (found.opacity == 1).all()
 
 
 def test_no_mark_has_no_box_and_no_opacity():

@@ -12,7 +12,7 @@ from vidinpaint.core.window import Box
 from vidinpaint.execution.jobs.plan_file import known_values, read_values
 from vidinpaint.marks.fusion import fuse
 from vidinpaint.marks.placed import Marks, PlacedMark
-from vidinpaint.marks.template import Template
+from vidinpaint.marks.template import Means, Template
 
 T, H, W = 24, 96, 160
 MARK = Box(70, 50, 64, 30)
@@ -81,11 +81,13 @@ def test_an_opaque_mark_is_inpainted(frames: np.ndarray) -> None:
 
 def test_the_plan_keeps_marks_exactly() -> None:
     random = np.random.default_rng(0)
-    template = Template(*(random.random(shape, np.float32) for shape in ((3, 4), (3, 4, 3), (3, 4), (3, 4, 2))))
+    means = Means(*(random.random(shape, np.float32) for shape in ((3, 4, 3), (3, 4, 3), (3, 4))))
+    template = Template(*(random.random(shape, np.float32) for shape in ((3, 4), (3, 4, 3), (3, 4))), means)
     support = random.random((3, 4)) > 0.5
     placed = PlacedMark(template, support, ~support, 5, 6, 2, 4, np.array([0.1, 1], np.float32), 0.75)
     (read,) = read_values(json.loads(json.dumps(known_values({"marks": Marks((placed,))}))))["marks"].placed
-    for name in ("alpha", "colour", "deviation", "light"):
+    np.testing.assert_equal(read.template.means, means)
+    for name in ("alpha", "colour", "deviation"):
         np.testing.assert_array_equal(getattr(read.template, name), getattr(template, name))
     for name in ("support", "given", "strength"):
         np.testing.assert_array_equal(getattr(read, name), getattr(placed, name))

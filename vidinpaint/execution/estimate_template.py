@@ -76,9 +76,8 @@ def estimate_template(
             raise MaskError("a mark that stays at its place for a while", "none in these clips", remedy)
         first = max(shows, key=lambda one: one.region.mask.sum() * len(one.region))
         same = [one for one in shows if _at_one_place(one, first)]
-        pictures, shots = _pictures(same, first.region)
-        found = estimate(pictures, first.given, shots)
-        if not found.layers or found.confidence < MIN_CONFIDENCE:
+        found = estimate(_pictures(same, first.region), first.given)
+        if found.confidence < MIN_CONFIDENCE:
             actual = "one that the frames do not tell from the background, which hardly changes"
             remedy = "Add clips with the same mark in which the background moves, or remove it with a mask."
             raise MaskError("a mark whose opacity can be estimated", actual, remedy)
@@ -111,15 +110,8 @@ def _at_one_place(one: RegionFrames, other: RegionFrames) -> bool:
     return same_size and common is not None and 2 * common.area > max(one.region.box.area, other.region.box.area)
 
 
-def _pictures(shows: Sequence[RegionFrames], region: Region) -> tuple[np.ndarray, np.ndarray]:
-    """float32 (n, h, w, 3), frames of all clips at the place of a region, and int (n,), the shot that each is of."""
-    pictures: list[np.ndarray] = []
-    shots: list[int] = []
-    for one in shows:
-        frames = replace(one, region=replace(one.region, box=region.box, mask=region.mask))
-        chosen = choose_frames(frames.shots, len(frames.region), max(1, FRAMES // len(shows)))
-        pictures.append(frames.read(chosen))
-        first = shots[-1] + 1 if shots else 0
-        ends = [stop for _, stop in frames.shots]
-        shots += (first + np.searchsorted(ends, chosen, side="right")).tolist()
-    return np.concatenate(pictures), np.array(shots)
+def _pictures(shows: Sequence[RegionFrames], region: Region) -> np.ndarray:
+    """float32 (n, h, w, 3): frames of all clips at the place of a region."""
+    placed = (replace(one, region=replace(one.region, box=region.box, mask=region.mask)) for one in shows)
+    each = max(1, FRAMES // len(shows))
+    return np.concatenate([one.read(choose_frames(one.shots, len(one.region), each)) for one in placed])

@@ -1,13 +1,12 @@
 """`estimate_mark`: the mark in a rough box of a clip, from a few of its frames, and its opacity in all of them."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 import numpy as np
 
 from vidinpaint.core.window import Box
-from vidinpaint.marks.estimate import Estimate, nothing
-from vidinpaint.marks.estimation import estimate
-from vidinpaint.marks.opacity_over_time import Read, follow_opacity, opacity_factors, settled, steadied, told_by
+from vidinpaint.marks.estimation import Estimate, estimate
+from vidinpaint.marks.opacity_over_time import Read, follow_opacity, opacity_factors, settled, steadied
 from vidinpaint.marks.template import Template
 from vidinpaint.numerics.morphology import bounding_box
 
@@ -17,7 +16,8 @@ FRAMES = 64
 """Frames that are looked at, at most; more gain less than .2 dB."""
 _VALUES = 2**24  # of all frames that are looked at: bounds the memory, at about eight times 64 MiB
 _MIN_FRAMES = 8
-_FADED = 0.7  # of the usual opacity: such frames are left out
+_LEAST_FACTOR = 0.5  # of a template's edges: if frames show less, that is no error of the measurement
+_FADED = 0.85  # of the usual opacity: such frames are left out
 
 
 @dataclass(frozen=True, eq=False)
@@ -67,31 +67,34 @@ def estimate_mark(read: Read, mask: np.ndarray, shots: tuple[tuple[int, int], ..
     """
     count = int(np.clip(_VALUES // (3 * mask.size), _MIN_FRAMES, FRAMES))
     chosen = np.array(choose_frames(shots, length, count))
-    shot_of = np.searchsorted([stop for _, stop in shots], chosen, side="right")
     frames = read(chosen.tolist())
-    found = estimate(frames, mask, shot_of)
-    if not found.layers:
+    found, full = estimate(frames, mask), np.ones(len(frames), bool)
+    if found.support.any():
+        factors, deviations, usual = _measured(frames, found, full)
+        full = _not_faded(settled(*steadied(chosen, factors, deviations)))
+    if not full.all():
+        found = estimate(frames[full], mask)
+        factors, deviations, usual = _measured(frames, found, full)
+    if not found.support.any():
         return EstimatedMark(found, np.zeros(length, np.float32), chosen, frames)
-    factors = settled(*steadied(chosen, *opacity_factors(frames, found.template, found.support)))
-    full = factors > _FADED * float(np.median(factors[factors > np.median(factors) / 2]))
-    if not full.all() and np.count_nonzero(full) >= min(_MIN_FRAMES, len(full)):
-        found = estimate(frames[full], mask, shot_of[full])
-        if not found.layers:
-            return EstimatedMark(found, np.zeros(length, np.float32), chosen, frames)
-    known = told_by(chosen.tolist(), frames, found.template, found.support)
-    opacity = follow_opacity(read, known, length, found.template, found.support)
-    if found.still and _is_contradicted(opacity[chosen]):
-        found, opacity = nothing(mask.shape), np.zeros(length, np.float32)
-    return EstimatedMark(found, opacity, chosen, frames)
+    known = dict(zip(chosen.tolist(), zip(factors.tolist(), deviations.tolist())))
+    return EstimatedMark(found, follow_opacity(read, known, length, usual, found.support), chosen, frames)
 
 
-def _is_contradicted(factors: np.ndarray) -> bool:
-    """Whether the edges of a mark, which were not looked at before, say that most frames show another opacity.
+def _measured(frames: np.ndarray, found: Estimate, used: np.ndarray) -> tuple[np.ndarray, np.ndarray, Template]:
+    """`opacity_factors`, which are 1 for most of the frames that were used, bool (n,); and the template that gives them.
 
-    Of 48 templates of still pictures six were contradicted, and five of these were worse than a smooth fill.
+    Edges of a still scene under the mark make all factors too large or too small alike.
     """
-    shown = factors[factors > 0]
-    return not len(shown) or float(np.median(shown)) != 1
+    factors, deviations = opacity_factors(frames, found.template, found.support)
+    usual = np.float32(max(np.median(factors[used & (factors >= factors[used].mean() / 2)]), _LEAST_FACTOR))
+    return factors / usual, deviations / usual, replace(found.template, alpha=usual * found.template.alpha)
+
+
+def _not_faded(factors: np.ndarray) -> np.ndarray:
+    """bool (n,): the frames that show the mark as most do; all, if these are too few."""
+    full = factors > _FADED
+    return full if np.count_nonzero(full) >= _MIN_FRAMES else np.ones_like(full)
 
 
 def choose_frames(shots: tuple[tuple[int, int], ...], length: int, count: int) -> list[int]:

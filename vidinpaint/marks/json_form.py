@@ -7,7 +7,7 @@ from typing import Any
 import numpy as np
 
 from vidinpaint.marks.placed import Marks, PlacedMark
-from vidinpaint.marks.template import Template
+from vidinpaint.marks.template import Means, Template
 
 _KINDS = {"float32": np.float32, "bool": np.bool_}
 
@@ -29,7 +29,7 @@ def to_json(marks: Marks) -> list[dict[str, Any]]:
             "alpha": _packed(mark.template.alpha),
             "colour": _packed(mark.template.colour),
             "deviation": _packed(mark.template.deviation),
-            "light": None if mark.template.light is None else _packed(mark.template.light),
+            "means": mark.template.means and [_packed(part) for part in mark.template.means],
         }
         for mark in marks.placed
     ]
@@ -41,8 +41,7 @@ def from_json(values: list[dict[str, Any]]) -> Marks:
     for one in values:
         names = ("alpha", "colour", "deviation", "support", "given", "strength")
         alpha, colour, deviation, support, given, strength = (_unpacked(one[name]) for name in names)
-        light = None if one["light"] is None else _unpacked(one["light"])
-        template = Template(alpha, colour, deviation, light)
+        template = Template(alpha, colour, deviation, one["means"] and Means(*map(_unpacked, one["means"])))
         place = one["x"], one["y"], one["start"], one["stop"]
         kind = one["confidence"], one["known"], one["still"]
         placed.append(PlacedMark(template, support, given, *place, strength, *kind))

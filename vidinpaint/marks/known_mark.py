@@ -9,6 +9,7 @@ from vidinpaint.marks.estimated_mark import choose_frames
 from vidinpaint.marks.matching import MIN_SCORE, mean_gradients, placed, search
 from vidinpaint.marks.opacity_over_time import Read, follow_opacity, told_by
 from vidinpaint.marks.template import VISIBLE, Template
+from vidinpaint.marks.variety import variety
 from vidinpaint.numerics.morphology import dilate
 
 FRAMES = 16  # that are looked at first
@@ -22,11 +23,13 @@ class KnownMark:
     template  at its place, of the size of what is read
     support   bool (h, w): the pixels that it changes
     opacity   float32 (frames of the clip,): factor of the template's alpha, 0 where the mark is not there
+    still     whether nothing moves behind it
     """
 
     template: Template
     support: np.ndarray
     opacity: np.ndarray
+    still: bool
 
 
 def place_mark(read: Read, template: Template, shots: tuple[tuple[int, int], ...], length: int) -> KnownMark | None:
@@ -40,4 +43,5 @@ def place_mark(read: Read, template: Template, shots: tuple[tuple[int, int], ...
     found = placed(trimmed, match, Box(0, 0, frames.shape[2], frames.shape[1]))
     support = dilate(found.alpha > VISIBLE, _MARGIN)
     known = told_by(chosen, frames, found, support)
-    return KnownMark(found, support, follow_opacity(read, known, length, found, support))
+    _, still = variety(frames, support)
+    return KnownMark(found, support, follow_opacity(read, known, length, found, support), still)

@@ -5,6 +5,7 @@ from collections.abc import Callable, Sequence
 import numpy as np
 
 from vidinpaint.marks.prediction import predict
+from vidinpaint.marks.statistics import LUMA
 from vidinpaint.marks.template import Template
 from vidinpaint.marks.unblending import NOISE
 from vidinpaint.numerics.threads import in_threads
@@ -12,7 +13,6 @@ from vidinpaint.numerics.threads import in_threads
 Read = Callable[[Sequence[int]], np.ndarray]
 """read(frame numbers, increasing): float32 (n, h, w, 3), RGB in [0, 1]"""
 
-_LUMA = np.array([0.299, 0.587, 0.114], np.float32)
 _EDGE = 0.02  # gradient of the mark's effect, of [0, 1], from which on a pixel belongs to its edges
 _ROUNDS = 4  # of reweighting
 _TUNING = 1.345  # Huber's constant, standard deviations: 95 % as efficient as least squares on Gaussian noise
@@ -51,8 +51,8 @@ def told_by(
 
 def _factor(frame: np.ndarray, template: Template, support: np.ndarray) -> tuple[float, float]:
     expected = predict(frame[None], support)[0]
-    effect = (template.alpha[..., None] * (template.colour - expected)) @ _LUMA
-    found = (frame - expected) @ _LUMA
+    effect = (template.alpha[..., None] * (template.colour - expected)) @ LUMA
+    found = (frame - expected) @ LUMA
     slopes, observed = (np.concatenate([part.ravel() for part in np.gradient(field)]) for field in (effect, found))
     edges = np.abs(slopes) > _EDGE
     if not edges.any():

@@ -16,8 +16,7 @@ class PlacedMark:
     support    bool (h, w): the pixels that the mark changes
     given      bool (h, w): the pixels that the user, or the search for marks, has masked
     x, y       upper left corner of the template in a frame as it is stored, in pixels
-    confidence  0 to 1: how much un-blending tells beside an interpolation, see `estimate.Estimate`; 0 if nothing: then
-               its pixels are inpainted
+    confidence  0 to 1: see `estimation.Estimate`; 0 if no template fits: then its pixels are inpainted
     known      whether the template was given, and not estimated from these frames. Default: False
     still      whether nothing moves behind it. Default: False
     strength   float32 (stop - start,): factor by which the template's opacity is multiplied in each frame, 0 or more

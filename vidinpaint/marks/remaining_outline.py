@@ -1,4 +1,4 @@
-"""Whether something of a mark is still seen: `outline_left`, `difference_left` under it, `edges_beside` next to it.
+"""Whether something of a mark is still seen: `outline_left` under it, `edges_beside` next to it.
 
 A mark that moves or changes its shape, such as an animated icon, is no template; nor is one that was estimated wrongly.
 Then edges are left where the template has its own, as strong as those of the picture around are nowhere.
@@ -7,9 +7,8 @@ Then edges are left where the template has its own, as strong as those of the pi
 import cv2
 import numpy as np
 
-from vidinpaint.marks.prediction import predict
 from vidinpaint.marks.template import Template
-from vidinpaint.marks.unblending import OPAQUE, unblend
+from vidinpaint.marks.unblending import NOISE, opaque_part, unblend
 from vidinpaint.numerics.morphology import dilate
 
 EDGE = 0.14  # of the mark's opacity: a change from a pixel to the next that is an edge of it
@@ -34,7 +33,7 @@ def outline_left(frames: np.ndarray, template: Template, support: np.ndarray, op
     if not edges.any() or not around.any():
         return 1.0
     background, deviation = unblend(frames, template, opacity)
-    impossible = np.isinf(deviation) & (template.alpha < OPAQUE)
+    impossible = np.isinf(deviation) & ~opaque_part(template)
     if impossible[:, support].mean() > MOST_IMPOSSIBLE:
         return float("inf")
     ratios = []
@@ -43,7 +42,7 @@ def outline_left(frames: np.ndarray, template: Template, support: np.ndarray, op
         if factor < 0.5 or not known.any():
             continue
         gradient = _gradient(picture.mean(-1))
-        noise = _NOISE_GRADIENT * float(np.sqrt(np.mean(uncertainty[known] ** 2)))
+        noise = _NOISE_GRADIENT * NOISE * float(np.mean(1 / (1 - factor * template.alpha[known])))
         expected = np.hypot(float(gradient[around].mean()), noise)
         ratios.append(float(gradient[known].mean()) / max(expected, 1e-6))
     return float(np.median(ratios)) if ratios else 1.0
@@ -69,19 +68,6 @@ def edges_beside(frames: np.ndarray, mask: np.ndarray, support: np.ndarray) -> f
         left, usual = (float(np.mean(change[part] ** 2)) + _LEAST_GRADIENT**2 for part in (beside, around))
         ratios.append(left / usual)
     return float(np.sqrt(min(ratios)))
-
-
-def difference_left(frames: np.ndarray, template: Template, support: np.ndarray) -> float:
-    """The part of the mark's effect on the mean of the frames that its template does not explain, as squares.
-
-    Where the picture moves, its mean is smooth, and follows from what surrounds the mark. A mark of another colour, or
-    texture that was taken for a mark, is explained badly. For the parameters see `outline_left`.
-    """
-    mean, alpha = frames.mean(axis=0), template.alpha[..., None]
-    background = predict(mean[None], support)[0]
-    expected = background + alpha * (template.colour - background)
-    left, effect = (np.square(mean - other)[support].sum() for other in (expected, background))
-    return float(left / max(effect, 1e-9))
 
 
 def missed_parts(mask: np.ndarray, support: np.ndarray) -> np.ndarray:

@@ -1,4 +1,4 @@
-"""Which pixels of a rough box a mark changes, before anything is known of its opacity and colour."""
+"""Which pixels of a rough box a mark changes, if nothing is known of its opacity and colour."""
 
 import cv2
 import numpy as np
@@ -14,7 +14,6 @@ _MIN_DIFFERENCE = 3 / 255  # what compression alone makes
 _MIN_PIXELS = 8  # of a connected part of a mark; the dot of an i is larger
 _ROUNDS = 10  # the mask hardly shrinks any more after them
 _SETTLED = 0.004  # part of the mask that a round must free, or it is the last
-_DISC = cv2.getStructuringElement(cv2.MORPH_ELLIPSE, (3, 3))
 
 
 def differing_pixels(frames: np.ndarray, mask: np.ndarray) -> np.ndarray:
@@ -25,26 +24,16 @@ def differing_pixels(frames: np.ndarray, mask: np.ndarray) -> np.ndarray:
     """
     if mask.all():
         return np.zeros_like(mask)
-    support, difference = segment(block_means(frames, np.zeros(len(frames), int)), mask)
+    means = np.stack([run.mean(axis=0) for run in np.array_split(frames, min(BLOCKS, len(frames)))])
+    support, difference = _segment(means, mask)
     seen = np.abs(difference).max() > _MIN_DIFFERENCE
     return dilate(support, 1) & mask & seen
 
 
-def block_means(frames: np.ndarray, shots: np.ndarray) -> np.ndarray:
-    """float32 (n, h, w, 3): means of about `BLOCKS` runs of frames, none of which holds a cut.
-
-    frames  float32 (T, h, w, 3)
-    shots   int (T,): the shot that each frame is of
-    """
-    runs = np.array_split(np.arange(len(frames)), min(BLOCKS, len(frames)))
-    parts = [run[shots[run] == shot] for run in runs for shot in np.unique(shots[run])]
-    return np.stack([frames[part].mean(axis=0) for part in parts])
-
-
-def segment(means: np.ndarray, mask: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
+def _segment(means: np.ndarray, mask: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
     """The pixels of a mask that differ from the smooth interpolation of the others, and their median difference.
 
-    means  float32 (n, h, w, 3): from `block_means`
+    means  float32 (n, h, w, 3): of runs of frames
     mask   bool (h, w): the rough box
 
     Returns support bool (h, w) and difference float32 (h, w, 3). Starts from the whole mask, and frees in each round
@@ -54,7 +43,7 @@ def segment(means: np.ndarray, mask: np.ndarray) -> tuple[np.ndarray, np.ndarray
     for _ in range(_ROUNDS):
         difference = np.zeros(means.shape[1:], np.float32)
         difference[support] = np.median(means[:, support] - predict(means, support)[:, support], axis=0)
-        kept = dilate(without_specks(_strong(difference, support)), 1) & support
+        kept = dilate(_without_specks(_strong(difference, support)), 1) & support
         freed = np.count_nonzero(support) - np.count_nonzero(kept)
         if not kept.any() or freed < _SETTLED * np.count_nonzero(mask):
             break
@@ -73,18 +62,8 @@ def _strong(difference: np.ndarray, support: np.ndarray) -> np.ndarray:
     return strong
 
 
-def without_specks(mask: np.ndarray) -> np.ndarray:
+def _without_specks(mask: np.ndarray) -> np.ndarray:
     """The mask without connected parts of a few pixels."""
     _, labels, statistics, _ = cv2.connectedComponentsWithStats(mask.view(np.uint8), connectivity=8)
     kept: np.ndarray = (statistics[:, cv2.CC_STAT_AREA] >= _MIN_PIXELS)[labels] & mask
     return kept
-
-
-def eroded(mask: np.ndarray) -> np.ndarray:
-    """The pixels of a mask whose four neighbours are in it, too."""
-    return cv2.erode(mask.view(np.uint8), _DISC).view(bool)
-
-
-def inside(mask: np.ndarray) -> np.ndarray:
-    """As `eroded`, after gaps of one pixel are closed."""
-    return eroded(cv2.morphologyEx(mask.view(np.uint8), cv2.MORPH_CLOSE, _DISC).view(bool))

@@ -7,6 +7,7 @@ the stored (gamma-encoded) values, as editors and players blend. Source: Porter 
 
 from collections.abc import Callable
 from dataclasses import dataclass
+from typing import NamedTuple
 
 import numpy as np
 
@@ -18,6 +19,18 @@ from vidinpaint.numerics.morphology import bounding_box
 VISIBLE = 0.01  # opacity: less changes a picture by two levels at most
 
 
+class Means(NamedTuple):
+    """The mean of the frames from which a mark was estimated. It holds the halo that scaling and compression have made.
+
+    marked, clean  float32 (h, w, 3), RGB in [0, 1]: with the mark, and without it
+    deviation      float32 (h, w): standard deviation of the clean one; 0 where the mark changes nothing
+    """
+
+    marked: np.ndarray
+    clean: np.ndarray
+    deviation: np.ndarray
+
+
 @dataclass(frozen=True, eq=False)
 class Template:
     """A mark of h x w pixels.
@@ -25,14 +38,13 @@ class Template:
     alpha      float32 (h, w): opacity in [0, 1]; 0 where the mark does not change the picture
     colour     float32 (h, w, 3): RGB in [0, 1]; without meaning where alpha is 0
     deviation  float32 (h, w): standard deviation of alpha; 0 for a template that is known exactly
-    light      float32 (h, w, 2): the covariance of alpha with the light that the mark adds, alpha times colour, and the
-               variance of that light, means of the channels. Default: None, the colour is known exactly
+    means      what it was estimated from. Default: None, it is not of these frames
     """
 
     alpha: np.ndarray
     colour: np.ndarray
     deviation: np.ndarray
-    light: np.ndarray | None = None
+    means: Means | None = None
 
     def __post_init__(self) -> None:
         shape = self.alpha.shape
@@ -48,11 +60,10 @@ class Template:
         Over one background, a faint white mark looks like a stronger grey one: then only what is as bright as that is
         un-blended well.
         """
-        if self.light is None:
+        if self.means is None:
             return channel_mean((background - self.colour) ** 2) * self.deviation**2
-        common, own = np.moveaxis(self.light, -1, 0)
-        squares = channel_mean(background**2) * self.deviation**2
-        return np.maximum(squares - 2 * channel_mean(background) * common + own, 0)
+        unusual = channel_mean((background - self.means.clean) ** 2)
+        return unusual * self.deviation**2 + ((1 - self.alpha) * self.means.deviation) ** 2
 
     def part(self, box: Box) -> "Template":
         """The pixels of a box in the template."""
@@ -72,5 +83,5 @@ class Template:
         return self._each(lambda values: np.ascontiguousarray(turn(values)))
 
     def _each(self, change: Callable[[np.ndarray], np.ndarray]) -> "Template":
-        light = None if self.light is None else change(self.light)
-        return Template(change(self.alpha), change(self.colour), change(self.deviation), light)
+        means = self.means and Means(*map(change, self.means))
+        return Template(change(self.alpha), change(self.colour), change(self.deviation), means)

@@ -8,8 +8,10 @@ clips with imposed marks this gains .1 to 1.2 dB with white ones and 3 dB with a
 import cv2
 import numpy as np
 
+from vidinpaint.marks.statistics import LUMA
 from vidinpaint.marks.template import Template
 from vidinpaint.numerics.channels import channel_max
+from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import frame_by_frame
 
 NOISE = 3 / 255
@@ -19,8 +21,8 @@ OPAQUE = 0.97
 _LEAST = np.float32(1 - OPAQUE)
 _TRACE = 1 / 255  # alpha that changes a picture of 8 bits by a level at most
 _CHROMA_SPREAD = 1.0  # pixels: sigma of what a 2 x 2 block and its interpolation mix
+_RINGING = 2  # pixels around what is opaque, which compression has spoilt
 _IMPOSSIBLE = 0.25  # beyond [0, 1]: the picture contradicts the template
-_TO_LUMA = np.array([0.299, 0.587, 0.114], np.float32)  # BT.601; the split into luma and chroma may use any weights
 
 
 def unblend(
@@ -45,28 +47,54 @@ def unblend(
     near 1 or values far beyond are found; the background is what was observed there. Where the mark does not change the
     picture, that is returned with the deviation 0.
     """
-    added = template.alpha[..., None] * template.colour
-    reach = template.alpha + template.deviation
-    if subsampled:
-        wide_alpha, wide_added = (cv2.GaussianBlur(part, (0, 0), _CHROMA_SPREAD) for part in (template.alpha, added))
-        reach = reach + wide_alpha
+    blend = _Blend(template, subsampled)
+    means = template.means
+    reach = template.alpha + template.deviation + (means.deviation > 0 if means else blend.wide_alpha)
+    opaque = opaque_part(template)
 
     def undo(frames: np.ndarray, factor: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
         alpha = np.clip(template.alpha * factor, 0, 1)
         rest = np.maximum(1 - alpha, _LEAST)
-        background = (frames - factor[..., None] * added) / rest[..., None]
-        if subsampled:
-            wide_rest = np.maximum(1 - factor * wide_alpha, _LEAST)
-            wide = (frames - factor[..., None] * wide_added) / wide_rest[..., None]
-            background = wide + ((background - wide) @ _TO_LUMA)[..., None]
+        background = blend.undone(frames, factor)
         changed = reach * factor > _TRACE
         clipped = np.clip(background, 0, 1)
         beyond = channel_max(np.abs(background - clipped))
         variance = (np.float32(noise**2) + template.variance(clipped) * factor**2) / rest**2 + beyond**2
-        lost = changed & ((alpha >= OPAQUE) | (beyond > _IMPOSSIBLE))
+        lost = changed & (opaque & (factor >= OPAQUE) | (alpha >= OPAQUE) | (beyond > _IMPOSSIBLE))
         deviation = np.where(lost, np.float32(np.inf), np.sqrt(variance * changed))
         return np.where((changed & ~lost)[..., None], clipped, frames), deviation.astype(np.float32)
 
     factors = np.broadcast_to(np.asarray(opacity, np.float32), len(frames))[:, None, None]
     background, deviation = frame_by_frame(undo, frames, factors)
     return background, deviation
+
+
+def opaque_part(template: Template) -> np.ndarray:
+    """bool (h, w): the pixels of which a mark at its full opacity leaves nothing."""
+    return dilate(template.alpha >= OPAQUE, _RINGING)
+
+
+class _Blend:
+    """J = (1 - a) B + light, with the alpha of the pixel for luma, and that of its neighbourhood for chroma."""
+
+    def __init__(self, template: Template, subsampled: bool) -> None:
+        def wide(values: np.ndarray) -> np.ndarray:
+            return cv2.GaussianBlur(values, (0, 0), _CHROMA_SPREAD) if subsampled else values
+
+        self.alpha, self.wide_alpha = template.alpha, wide(template.alpha)
+        if template.means:
+            marked, clean, _ = template.means
+            self._light = marked - _scaled(clean, 1 - self.alpha, 1 - self.wide_alpha)
+        else:
+            light = self.alpha[..., None] * template.colour
+            self._light = wide(light) + ((light - wide(light)) @ LUMA)[..., None]
+
+    def undone(self, frames: np.ndarray, factor: np.ndarray) -> np.ndarray:
+        """B of frames float32 (T, h, w, 3), whose marks are stronger by a factor, float32 (T, 1, 1)."""
+        gains = (1 / np.maximum(1 - factor * alpha, _LEAST) for alpha in (self.alpha, self.wide_alpha))
+        return _scaled(frames - factor[..., None] * self._light, *gains)
+
+
+def _scaled(pixels: np.ndarray, luma: np.ndarray, chroma: np.ndarray) -> np.ndarray:
+    """Pixels (..., 3) whose luma and chroma are multiplied by two factors (...)."""
+    return np.asarray(pixels * chroma[..., None] + ((pixels @ LUMA) * (luma - chroma))[..., None])

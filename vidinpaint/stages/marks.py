@@ -10,13 +10,15 @@ from vidinpaint.core.graph import Phase
 from vidinpaint.core.progress import Progress
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.detection.detection import Detections
+from vidinpaint.marks.animation import is_animated
 from vidinpaint.marks.estimated_mark import EstimatedMark, estimate_mark
 from vidinpaint.marks.known_mark import place_mark
 from vidinpaint.marks.placed import Marks, PlacedMark
-from vidinpaint.marks.remaining_outline import missed_parts, outline_left
+from vidinpaint.marks.remaining_outline import edges_beside, missed_parts, outline_left
 from vidinpaint.marks.segmentation import differing_pixels
 from vidinpaint.marks.template import Template
 from vidinpaint.marks.template_file import read_template
+from vidinpaint.marks.unblending import opaque_part
 from vidinpaint.masks.masks import Masks
 from vidinpaint.masks.regions import Region, replaced, still_regions
 from vidinpaint.numerics.morphology import bounding_box
@@ -27,14 +29,16 @@ from vidinpaint.video.readers import Reader
 
 BOX_FILL = 0.9  # of the rectangle around a mask: one that fills more is a box, also with rounded corners
 
-MAX_OUTLINE = 1.12
-"""Most of `outline_left`: 9 imposed marks with a rim had .4 to .84, and a real one 1.08; an animated icon 1.32, and two
-real marks with shadows that the estimate did not understand 1.16 and 1.25."""
-MAX_OUTLINE_CERTAIN = 1.5
-"""The same of templates with a confidence of `CERTAIN`: a sign behind a mark has edges, too, and made 1.17 and 1.33."""
-CERTAIN = 0.65
+MAX_OUTLINE = 1.5
+"""Most of `outline_left`: 26 marks, imposed and real, had .2 to 1.4, and an animated icon 2."""
 MAX_OUTLINE_STILL = 2.0
-"""The same of templates of a still scene, whose own edges stay under the mark: nine right ones had .5 to 1.7."""
+"""The same of templates of a still scene, whose own edges stay under the mark: eleven imposed marks had .4 to 1.8."""
+MAX_BESIDE, MAX_BESIDE_STILL = 1.6, 2.5
+"""Most of `edges_beside`: 48 marks had up to 1.4; of a still scene, sharp edges may be in the box by chance."""
+MAX_OPAQUE = 0.2
+"""Of a mark: if more is opaque, so are its coloured and its dark parts, which only look as if they were not."""
+CERTAIN = 0.75
+"""Confidence from which on all of a mark was found: six opaque ones had .79 to .93, the outline of a score box .58."""
 MISSED = 0.4
 """Share of `missed_parts` in a mask that was found, at most: eight right estimates had up to .15, that of the digit on
 a coloured disc .77."""
@@ -92,22 +96,34 @@ def _estimate(frames: RegionFrames, exact: bool) -> PlacedMark | None:
     """
     shots, length = frames.shots, len(frames.region)
     found = estimate_mark(frames.read, frames.given, shots, length)
-    fits = found.box is not None and _fits(found)
+    whole = found.box is not None and (exact or _is_whole(found, frames.given))
+    fits = whole and _fits(found)
     if exact and (not fits or missed_parts(frames.given, found.support).sum() > MISSED * frames.given.sum()):
         return None
     if fits:
         placed = _placed(frames, found.template, found.support, found.opacity, found.confidence)
         return replace(placed, still=found.estimate.still)
-    support = differing_pixels(found.frames, frames.given)
+    support = found.support.copy()
+    if not whole or found.confidence < CERTAIN:
+        support |= differing_pixels(found.frames, frames.given)
     return _placed(frames, found.template, support, found.opacity, 0.0) if support.any() else None
+
+
+def _is_whole(found: EstimatedMark, box: np.ndarray) -> bool:
+    """Whether no part of the mark is left in its rough box, such as the plate that its letters are on."""
+    return edges_beside(found.frames, box, found.support) < (MAX_BESIDE_STILL if found.estimate.still else MAX_BESIDE)
 
 
 def _fits(found: EstimatedMark) -> bool:
     """Whether un-blending by the template leaves no outline of the mark in the picture."""
+    if opaque_part(found.template)[found.support].mean() > MAX_OPAQUE:
+        return False
+    full = found.frames[found.opacity[found.chosen] == 1]
+    if not len(full) or is_animated(full, found.support):
+        return False
     some = slice(None, None, -(-len(found.chosen) // OUTLINE_FRAMES))
     opacity = found.opacity[found.chosen[some]]
-    moving = MAX_OUTLINE_CERTAIN if found.confidence > CERTAIN else MAX_OUTLINE
-    most = MAX_OUTLINE_STILL if found.estimate.still else moving
+    most = MAX_OUTLINE_STILL if found.estimate.still else MAX_OUTLINE
     return outline_left(found.frames[some], found.template, found.support, opacity) <= most
 
 
@@ -116,7 +132,8 @@ def _place(frames: RegionFrames, known: Template) -> PlacedMark | None:
     found = place_mark(frames.read, known, frames.shots, len(frames.region))
     if found is None:
         return None
-    return _placed(frames, found.template, found.support & frames.given, found.opacity, 1.0, True)
+    placed = _placed(frames, found.template, found.support & frames.given, found.opacity, 1.0)
+    return replace(placed, known=True, still=found.still)
 
 
 def _placed(
@@ -124,12 +141,11 @@ def _placed(
     template: Template,
     support: np.ndarray,
     strength: np.ndarray,
-    confidence: float,
-    known: bool = False,
+    confidence: float
 ) -> PlacedMark:
     region, box = frames.region, frames.box
     times = region.start, region.stop
-    return PlacedMark(template, support, frames.given, box.x, box.y, *times, strength, confidence, known)
+    return PlacedMark(template, support, frames.given, box.x, box.y, *times, strength, confidence)
 
 
 @dataclass(frozen=True)

@@ -11,9 +11,10 @@ from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box, Window
 from vidinpaint.marks.fusion import fuse
+from vidinpaint.marks.motion_average import average_along_motion
 from vidinpaint.marks.placed import Marks, PlacedMark
+from vidinpaint.marks.still_average import average_with_surroundings
 from vidinpaint.marks.unblending import unblend
-from vidinpaint.numerics.laplace import ROUGH, smooth_interpolation
 from vidinpaint.propagation.exposure import Levels
 from vidinpaint.video.pixels.colour import rgb_from_planes
 
@@ -25,13 +26,11 @@ class Unblended:
     pixels     float32 (T, h, w, 3) RGB in [0, 1]
     deviation  float32 (T, h, w): standard deviation of the pixels; 0 where nothing was done, infinite where nothing is
                known of what is under the mask
-    exact      whether the templates of all marks are taken to be right. Default: False
     still      whether nothing moves behind any mark, so that no frame shows what is under it. Default: False
     """
 
     pixels: np.ndarray
     deviation: np.ndarray
-    exact: bool = False
     still: bool = False
 
 
@@ -49,27 +48,7 @@ class Unblend:
         shown = [mark for mark in told if mark.box.overlaps(crop)]
         for mark in shown:
             _unblend_one(pixels, deviation, mark, crop, clip)
-        exact, still = all(_is_exact(mark) for mark in shown), all(mark.still for mark in shown)
-        if shown and still and np.isfinite(deviation).all():
-            pixels = _with_surroundings(pixels, deviation)
-        return Unblended(pixels, deviation, exact, still)
-
-
-def _with_surroundings(pixels: np.ndarray, deviation: np.ndarray) -> np.ndarray:
-    """Un-blended pixels of a still scene, averaged with what continues their surroundings smoothly.
-
-    No frame shows more. Over a smooth background this is better, and it takes much less time than inpainting.
-    """
-    where = deviation > 0
-    return fuse(smooth_interpolation(pixels, where, ROUGH), pixels, deviation, where, exact=True)[0]
-
-
-def _is_exact(mark: PlacedMark) -> bool:
-    """Whether the template is taken to be right where it contradicts propagated pixels for long.
-
-    In a still scene nothing else shows what is there. Where the picture moves, propagated pixels are right.
-    """
-    return mark.known or mark.still
+        return Unblended(pixels, deviation, all(mark.still for mark in shown))
 
 
 def _unblend_one(pixels: np.ndarray, deviation: np.ndarray, mark: PlacedMark, crop: Box, clip: Clip) -> None:
@@ -82,17 +61,22 @@ def _unblend_one(pixels: np.ndarray, deviation: np.ndarray, mark: PlacedMark, cr
     region = (slice(start - clip.first, stop - clip.first), *common.within(crop).slices)
     subsampled = bool(clip.format.chroma_x or clip.format.chroma_y)
     part = common.within(mark.box)
-    found, uncertainty = unblend(pixels[region], mark.template.part(part), strength, subsampled=subsampled)
+    template = mark.template.part(part)
+    found, uncertainty = unblend(pixels[region], template, strength, subsampled=subsampled)
     masked = np.isinf(deviation[region]) & mark.given[part.slices]  # beside it may be another part of the logo
     pixels[region] = np.where(masked[..., None], found, pixels[region])
     deviation[region] = np.where(masked, uncertainty, deviation[region])
+    if mark.still:
+        average_with_surroundings(pixels[region], deviation[region], template)
+    else:
+        average_along_motion(pixels[region], deviation[region])
 
 
 @dataclass(frozen=True)
 class CropUnknown(Settings):
     """Finds the pixels of a crop to inpaint, bool (T, h, w): the mask, unless un-blending tells each of them well.
 
-    Noise is no reason to inpaint where the template is right and nothing moves: nothing better is known there.
+    Noise is no reason to inpaint where nothing moves: nothing better is known there.
     The faint edges of a mark are told well by themselves, but its shadow and the compression reach farther than its
     template: as sources of others they would show the mark's outline.
     """
@@ -105,7 +89,7 @@ class CropUnknown(Settings):
     phase: ClassVar[Phase] = "compute"
 
     def __call__(self, unblended: Unblended) -> np.ndarray:
-        most = np.inf if unblended.exact and unblended.still else self.noise / 255
+        most = np.inf if unblended.still else self.noise / 255
         uncertain = (unblended.deviation >= most).any()
         return (unblended.deviation > 0) & uncertain
 
@@ -137,7 +121,7 @@ class FuseUnblended:
     ) -> Canvas:
         owned = window.owned
         pixels, deviation = exposure.cut(owned).level(unblended.pixels[owned]), unblended.deviation[owned]
-        fused, weight = fuse(synthesised.pixels, pixels, deviation, crop_mask[owned], unblended.exact)
+        fused, weight = fuse(synthesised.pixels, pixels, deviation, crop_mask[owned])
         known = (deviation > 0) & ~crop_mask[owned]
         source = np.where(known | (weight > 0.5), np.uint8(Source.UNBLENDED), synthesised.source)
         return Canvas(np.where(known[..., None], pixels, fused), source)

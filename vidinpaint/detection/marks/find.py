@@ -30,6 +30,7 @@ from vidinpaint.detection.marks.lingering import with_rest
 from vidinpaint.detection.marks.outline import HALO, outline
 from vidinpaint.detection.marks.passing import passing_candidates, what_passes, without_hidden
 from vidinpaint.detection.marks.presence import ALIKE, Pattern, exact_frames, present_samples, shares_of
+from vidinpaint.detection.marks.recognised import recognised_marks, with_missed_parts
 from vidinpaint.detection.marks.repeats import completed, elsewhere
 from vidinpaint.detection.marks.sampling import Samples, take_samples
 from vidinpaint.detection.marks.statistics import OUTLINING, BlockStatistics, Gradients
@@ -58,6 +59,12 @@ def find_marks(footage: Footage, find_lines: FindLines) -> list[Detection]:
     """
     if len(footage) < MIN_FRAMES:
         return []
+    found = _steady_marks(footage, find_lines) or recognised_marks(footage)
+    return [with_missed_parts(footage, mark) for mark in found]
+
+
+def _steady_marks(footage: Footage, find_lines: FindLines) -> list[Detection]:
+    """The marks that stay while the picture changes, or that can be read."""
     samples = take_samples(footage)
     blocks = BlockStatistics(samples)
     border = frame_border(samples.grey)

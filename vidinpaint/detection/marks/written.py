@@ -112,11 +112,15 @@ def _written(scene: np.ndarray, lines: list[Found], solid: bool = False) -> Iter
 
 def is_placed(box: Box, height: int, width: int) -> bool:
     """Whether a box is of the size and at the place of a mark, in a frame of height x width pixels."""
+    is_small = SHORTEST <= box.height < TALLEST * height and box.width < WIDEST * width
+    return is_in_corner(box, height, width) and is_small and box.width > LONG * box.height
+
+
+def is_in_corner(box: Box, height: int, width: int) -> bool:
+    """Whether a box is in a corner of a frame of height x width pixels, a little away from its edges."""
     aside = min(box.x, width - box.x - box.width)
     above = min(box.y, height - box.y - box.height)
-    in_corner = aside < ASIDE * max(height, width) and above < ABOVE * height and not touches_edge(box, height, width)
-    is_small = SHORTEST <= box.height < TALLEST * height and box.width < WIDEST * width
-    return in_corner and is_small and box.width > LONG * box.height
+    return aside < ASIDE * max(height, width) and above < ABOVE * height and not touches_edge(box, height, width)
 
 
 def strokes_near(scene: np.ndarray, line: Box) -> np.ndarray:

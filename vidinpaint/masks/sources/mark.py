@@ -1,27 +1,32 @@
 """Logos and watermarks, found by looking at the clip."""
 
 from dataclasses import dataclass
+from typing import ClassVar
 
 from vidinpaint.core.settings import setting
 from vidinpaint.detection.area import Area
 from vidinpaint.detection.detection import Detection
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.marks.find import find_marks
+from vidinpaint.marks.matte import MATTE
 from vidinpaint.masks.sources.interface import DetectingSource
 from vidinpaint.masks.sources.text import Text
+from vidinpaint.weights.catalogue import Learned, Weights
 
 DETAIL = 960  # pixels of the longer side of the picture in which letters are looked for, those of small logos
 
 
 @dataclass(frozen=True)
-class Mark(DetectingSource):
+class Mark(DetectingSource, Learned):
     """Logos and watermarks that stay at their place while the picture moves, or that come, go and jump as a whole.
 
-    Where nothing moves, those with letters in a corner.
+    Where nothing moves, those with letters in a corner, and half-transparent ones in a corner or in the middle.
     """
 
     area: str = setting("", "Only marks in it: corners, upper ... or a box x,y,w,h; several joined by '+'.")
     confidence: float = setting(0.5, "Marks that are less sure are left out.", low=0, high=1)
+
+    known_weights: ClassVar[tuple[Weights, ...]] = (MATTE,)
 
     def __post_init__(self) -> None:
         super().__post_init__()

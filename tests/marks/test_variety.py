@@ -2,7 +2,7 @@
 
 import numpy as np
 
-from vidinpaint.marks.prediction import correlations, distinct_frames, independent_frames
+from vidinpaint.marks.variety import correlations, distinct_frames, independent_frames
 
 NOISE = 0.01
 

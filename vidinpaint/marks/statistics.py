@@ -1,0 +1,40 @@
+"""`statistics`: what frames have in common, pixel by pixel; the network for mattes sees nothing else of them.
+
+A mark changes the mean, the darkest and the brightest value of a pixel as it changes each frame, and it lowers their
+deviation by the factor 1 - alpha. Its edges are in every frame, so that they are left in the median of the gradients
+(Dekel et al., "On the Effectiveness of Visible Watermarks", CVPR 2017, equation 4).
+"""
+
+import numpy as np
+
+LUMA = np.array([0.299, 0.587, 0.114], np.float32)
+"""BT.601; the split into luma and chroma may use any weights."""
+CHANNELS = 7
+_FADING = 0.004  # 1 / pixels squared: what is integrated from an edge fades over some 16 pixels
+
+
+def statistics(frames: np.ndarray) -> np.ndarray:
+    """float32 (h, w, `CHANNELS`) of frames float32 (T, h, w, 3), RGB in [0, 1].
+
+    The mean of red, green and blue; of the luma the standard deviation, the minimum and the maximum; and the picture
+    that the median of its gradients makes, around 0.
+    """
+    luma = frames @ LUMA
+    lasting = _integrated(_median(np.diff(luma, axis=1)), _median(np.diff(luma, axis=2)))
+    return np.dstack([frames.mean(0), luma.std(0), luma.min(0), luma.max(0), lasting]).astype(np.float32)
+
+
+def _median(values: np.ndarray) -> np.ndarray:
+    """Over the first axis; sorting so few values is several times faster than selecting from them."""
+    ordered = np.sort(values, axis=0)
+    return np.asarray((ordered[len(values) // 2] + ordered[(len(values) - 1) // 2]) / 2)
+
+
+def _integrated(down: np.ndarray, across: np.ndarray) -> np.ndarray:
+    """(h, w): the picture with the gradients (h - 1, w) and (h, w - 1); a screened Poisson equation, mirrored."""
+    divergence = np.diff(down, axis=0, prepend=0, append=0) + np.diff(across, axis=1, prepend=0, append=0)
+    height, width = divergence.shape
+    spectrum = np.fft.rfft2(np.pad(divergence, ((0, height), (0, width)), mode="symmetric"))
+    rows, columns = np.arange(2 * height)[:, None] / height, np.arange(width + 1) / width
+    laplacian = 2 * np.cos(np.pi * rows) + 2 * np.cos(np.pi * columns) - 4
+    return np.fft.irfft2(spectrum / (laplacian - _FADING))[:height, :width]

@@ -12,6 +12,7 @@ from vidinpaint.core.progress import Progress
 from vidinpaint.core.window import Box
 from vidinpaint.marks.estimated_mark import FRAMES, choose_frames
 from vidinpaint.marks.estimation import estimate
+from vidinpaint.marks.portable_template import portable_template
 from vidinpaint.marks.template_file import Place, write_template
 from vidinpaint.masks.regions import Region, still_regions
 from vidinpaint.masks.specs import MaskLike, mask_specs
@@ -24,8 +25,8 @@ from vidinpaint.video.containers.muxing_errors import output_errors
 from vidinpaint.video.readers import Reader, open_reader
 
 SHORTEST = 12  # frames of a mask that is taken to be a mark
-MIN_CONFIDENCE = 0.1
-"""Confidence below which an interpolation tells more than un-blending: such templates are not worth keeping."""
+MIN_CONFIDENCE = 0.5
+"""Confidence below which a template errs by more than its mark changes: it is not worth keeping."""
 
 
 @dataclass(frozen=True)
@@ -76,13 +77,14 @@ def estimate_template(
             raise MaskError("a mark that stays at its place for a while", "none in these clips", remedy)
         first = max(shows, key=lambda one: one.region.mask.sum() * len(one.region))
         same = [one for one in shows if _at_one_place(one, first)]
-        found = estimate(_pictures(same, first.region), first.given)
+        frames = _pictures(same, first.region)
+        found = estimate(frames, first.given)
         if found.confidence < MIN_CONFIDENCE:
             actual = "one that the frames do not tell from the background, which hardly changes"
             remedy = "Add clips with the same mark in which the background moves, or remove it with a mask."
             raise MaskError("a mark whose opacity can be estimated", actual, remedy)
         info = first.reader.info
-        template, inner = found.template.trimmed()
+        template, inner = portable_template(found, frames).trimmed()
         stored = Box(first.box.x + inner.x, first.box.y + inner.y, inner.width, inner.height)
         template, box = template.turned(info.turn), info.turn.box(stored, info.width, info.height)
         with atomic_output(path) as temporary, output_errors(path):

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 import numpy as np
 
-from vidinpaint.marks.matte import Matte, find_matte
+from vidinpaint.marks.matte import Matte, mean_matte
 from vidinpaint.marks.statistics import statistics
 from vidinpaint.marks.template import Means, Template
 from vidinpaint.marks.variety import variety
@@ -48,7 +48,7 @@ def estimate(frames: np.ndarray, mask: np.ndarray) -> Estimate:
     distinct, still = variety(frames, mask)
     seen, allowed = statistics(frames[distinct]), np.zeros_like(mask)
     allowed[box.expanded(_ROOM, _ROOM, *mask.shape[::-1]).slices] = True
-    matte = find_matte(seen, allowed)
+    matte = mean_matte(seen, allowed)
     mean, marked = seen[..., :3], matte.marked & mask
     change = float(np.abs(mean - matte.background)[marked].mean()) if marked.any() else 0.0
     if change < _SEEN:

@@ -6,7 +6,7 @@ import numpy as np
 
 from vidinpaint.core.window import Box
 from vidinpaint.marks.estimated_mark import choose_frames
-from vidinpaint.marks.matching import MIN_SCORE, mean_gradients, placed, search
+from vidinpaint.marks.matching import mean_gradients, placed, search
 from vidinpaint.marks.opacity_over_time import Read, follow_opacity, told_by
 from vidinpaint.marks.template import VISIBLE, Template
 from vidinpaint.marks.variety import variety
@@ -38,7 +38,7 @@ def place_mark(read: Read, template: Template, shots: tuple[tuple[int, int], ...
     frames = read(chosen)
     trimmed, _ = template.trimmed()
     match = search(trimmed, mean_gradients(frames))
-    if match is None or match.score < MIN_SCORE:
+    if match is None or not match.holds_nearby:
         return None
     found = placed(trimmed, match, Box(0, 0, frames.shape[2], frames.shape[1]))
     support = dilate(found.alpha > VISIBLE, _MARGIN)

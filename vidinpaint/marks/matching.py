@@ -12,6 +12,7 @@ import numpy as np
 
 from vidinpaint.core.errors import MaskError
 from vidinpaint.core.window import Box
+from vidinpaint.marks.statistics import LUMA
 from vidinpaint.marks.template import Template
 
 SCALES = tuple(1.06**k for k in range(-12, 13))
@@ -19,8 +20,9 @@ SCALES = tuple(1.06**k for k in range(-12, 13))
 MIN_SCORE = 0.41
 """Correlation from which on a mark is found: it was .47 to .93 with marks of alpha .3 and .5 on ten clips, and at most
 .35 on the same clips without."""
+MIN_SCORE_NEARBY = 0.28
+"""The same at its own size, in a small part of the frame, where chance has few tries: at most .24 at 18 clean places."""
 _GREY = 0.45  # what lies under the mark, in the mean
-_LUMA = np.array([0.299, 0.587, 0.114], np.float32)
 _COARSE = 160  # pixels: larger templates are halved for the search over all positions
 _CANDIDATES = 3  # scales that are refined
 _STEPS = ((1.0, 0.02), (0.5, 0.01), (0.25, 0.005), (0.12, 0.002))  # pixels, scale: of the refinement
@@ -41,13 +43,18 @@ class Match:
     scale: float
     score: float
 
+    @property
+    def holds_nearby(self) -> bool:
+        """Whether it is the mark, if only the place was searched at which that was expected."""
+        return self.score >= (MIN_SCORE_NEARBY if self.scale == 1 else MIN_SCORE)
+
 
 def mean_gradients(frames: np.ndarray) -> np.ndarray:
     """float32 (H, W, 2): horizontal and vertical gradient of the mean luma, the strongest ones limited.
 
     frames  float32 (T, H, W, 3), RGB in [0, 1], of one shot
     """
-    gradients: np.ndarray = np.clip(_gradients(frames.mean(axis=0) @ _LUMA), -_STRONG, _STRONG)
+    gradients: np.ndarray = np.clip(_gradients(frames.mean(axis=0) @ LUMA), -_STRONG, _STRONG)
     return gradients
 
 
@@ -122,7 +129,7 @@ def _gradients(luma: np.ndarray) -> np.ndarray:
 
 def _effect(template: Template) -> np.ndarray:
     """What the mark adds to the luma of grey, float32 (h, w)."""
-    effect: np.ndarray = template.alpha * (template.colour @ _LUMA - np.float32(_GREY))
+    effect: np.ndarray = template.alpha * (template.colour @ LUMA - np.float32(_GREY))
     return effect
 
 

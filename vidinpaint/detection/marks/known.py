@@ -25,8 +25,8 @@ def find_known(footage: Footage, file: TemplateFile) -> list[Detection]:
         pictures = np.stack([footage.rgb(frame, frame + 1)[0] for frame in frames]).astype(np.float32) / 255
         footage.progress(stop - start)
         gradients = mean_gradients(pictures)
-        match = (_near(template, gradients, expected) if expected else None) or search(template, gradients)
-        if match is None or match.score < MIN_SCORE:
+        match = (_near(template, gradients, expected) if expected else None) or _anywhere(template, gradients)
+        if match is None:
             continue
         expected = match
         found.append(_detection(template, match, (start, stop), footage))
@@ -43,13 +43,18 @@ def _expected(file: TemplateFile, footage: Footage, box: Box) -> Match | None:
     return None
 
 
+def _anywhere(template: Template, gradients: np.ndarray) -> Match | None:
+    match = search(template, gradients)
+    return match if match and match.score >= MIN_SCORE else None
+
+
 def _near(template: Template, gradients: np.ndarray, expected: Match) -> Match | None:
     """The mark about where it is expected, and as large; None if it is not there."""
     rows, columns = template.alpha.shape
     box = Box(int(expected.x), int(expected.y), int(columns * expected.scale) + 1, int(rows * expected.scale) + 1)
     box = box.expanded(AROUND, AROUND, gradients.shape[1], gradients.shape[0])
     match = search(template, gradients[box.slices], (expected.scale,))
-    if match is None or match.score < MIN_SCORE:
+    if match is None or not match.holds_nearby:
         return None
     return Match(match.x + box.x, match.y + box.y, match.scale, match.score)
 

@@ -92,7 +92,7 @@ def test_beside_places_at_rest_motion_is_estimated_around_thin_masks_too() -> No
     assert (flow.forward_error[:, :, 120:] == NOT_FOLLOWED).all()
 
 
-@pytest.mark.parametrize(("height", "rows", "sparse"), [(720, 8, True), (720, 80, False), (360, 8, False)])
+@pytest.mark.parametrize(("height", "rows", "sparse"), [(720, 8, True), (720, 50, False), (360, 8, False)])
 def test_fewer_patches_are_matched_only_around_thin_masks_in_large_frames(
     monkeypatch: pytest.MonkeyPatch, height: int, rows: int, sparse: bool
 ) -> None:

@@ -4,6 +4,8 @@ A command's module is imported only when the command is used or listed, and impo
 runs, so that --help is fast.
 """
 
+import atexit
+import gc
 import sys
 import traceback
 from collections.abc import Sequence
@@ -30,6 +32,7 @@ SECTIONS = {
 def main(arguments: Sequence[str] | None = None) -> int:
     """Run one command, by default that of `sys.argv`, and return the exit code."""
     state = State()
+    atexit.register(gc.freeze)  # Python would search for cycles among all of Numba's objects, for .2 s
     for stream in (sys.stdout, sys.stderr):
         if isinstance(stream, TextIOWrapper) and stream.errors == "strict":  # names may hold what it cannot encode
             stream.reconfigure(errors="backslashreplace")

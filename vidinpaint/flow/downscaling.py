@@ -8,6 +8,8 @@ incomplete blocks are completed by repeating the edge.
 import cv2
 import numpy as np
 
+from vidinpaint.numerics.channels import per_channel
+
 MIN_KNOWN = 0.5  # share of the pixels of a block
 LONGEST = 960  # pixels: the motion of frames with a longer side is estimated on downscaled frames
 
@@ -32,7 +34,7 @@ def downscaled(frames: np.ndarray, masks: np.ndarray, steps: int) -> tuple[np.nd
     for frame, mask in zip(frames, masks):
         known = (~mask).astype(np.float32)
         weight = _means(known, steps)
-        small.append(_means(frame * known[..., None], steps) / np.maximum(weight, MIN_KNOWN)[..., None])
+        small.append(_means(frame * per_channel(known), steps) / per_channel(np.maximum(weight, MIN_KNOWN)))
         unknown.append(weight < MIN_KNOWN)
     return np.stack(small), np.stack(unknown)
 

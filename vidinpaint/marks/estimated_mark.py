@@ -82,7 +82,7 @@ def estimate_mark(read: Read, mask: np.ndarray, shots: tuple[tuple[int, int], ..
 
 
 def _measured(frames: np.ndarray, found: Estimate, used: np.ndarray) -> tuple[np.ndarray, np.ndarray, Template]:
-    """`opacity_factors`, which are 1 for most of the frames that were used, bool (n,); and the template that gives them.
+    """`opacity_factors`, which are 1 for most frames that were used, bool (n,); and the template that gives them.
 
     Edges of a still scene under the mark make all factors too large or too small alike.
     """

@@ -14,6 +14,7 @@ inpainting cannot be far off, and the eye sees the faintest trace: there the dif
 import cv2
 import numpy as np
 
+from vidinpaint.numerics.channels import per_channel
 from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.numerics.threads import frame_by_frame
 
@@ -24,6 +25,9 @@ SHOWN = 0.3  # part of their variance that shows in the difference: both estimat
 FLOOR = (1.5 / 255) ** 2  # variance of the best propagated pixels: the noise of the frame that they come from
 AROUND = 21  # pixels per side of the neighbourhood whose texture is measured
 MOST = 16.0  # times the variance of that texture: inpainted pixels hardly err by more; costs imposed marks .05 dB
+PLAIN = np.float32(1.5 / 255) ** 2  # variance of what compression makes of a plain surface
+_FAR = np.float32(0.01)  # weight of texture that is up to three times as far away
+_TINY = np.float32(1e-6)
 # brightness and two colour differences, at right angles and of length 1
 _OPPONENT = np.array([[1, 1, 1] / np.sqrt(3), [1, 0, -1] / np.sqrt(2), [1, -2, 1] / np.sqrt(6)], np.float32)
 
@@ -55,34 +59,28 @@ def _weighted(
     pixels: np.ndarray, unblended: np.ndarray, deviation: np.ndarray, known: np.ndarray
 ) -> tuple[np.ndarray, np.ndarray]:
     """By how much the inpainted pixels err, and the weight of the un-blended ones; of one frame (1, h, w, ...)."""
-    inside, most = known[0], MOST * _texture(cv2.transform(pixels[0], _OPPONENT), ~known[0])
-    difference = cv2.transform(pixels[0] - unblended[0], _OPPONENT) * inside[..., None]
-    variance = np.where(inside, deviation[0], np.float32(0))[..., None] ** 2
-    count = np.maximum(_sum(inside.astype(np.float32), COARSE), 1)[..., None]
-    coarse = _sum(difference, COARSE) * (inside[..., None] / count)
+    inside = per_channel(known[0].astype(np.float32))
+    most = MOST * _texture(cv2.transform(pixels[0], _OPPONENT), 1 - inside)
+    difference = cv2.transform(pixels[0] - unblended[0], _OPPONENT) * inside
+    variance = per_channel(np.where(known[0], deviation[0], np.float32(0)) ** 2)
+    few, many = (np.maximum(_sum(inside, side), 1) for side in (COARSE, SIDE))
+
+    def weight_of(difference: np.ndarray, variance: np.ndarray) -> np.ndarray:
+        excess = np.maximum(_sum(difference**2 - SHOWN * variance, SIDE) / many, np.float32(FLOOR))
+        return np.asarray(inside * np.minimum(excess, most) / (excess + variance))
+
+    coarse = _sum(difference, COARSE) * inside / few
     detail = difference - coarse
-    weight = _weight(coarse, variance * np.minimum(1, ALIKE**2 / count), most, inside)
-    change = weight * coarse + _weight(detail, variance, most, inside) * detail
+    weight = weight_of(coarse, variance * np.minimum(1, ALIKE**2 / few))
+    change = weight * coarse + weight_of(detail, variance) * detail
     return cv2.transform(change, _OPPONENT.T)[None], weight[None, ..., 0]
 
 
 def _texture(picture: np.ndarray, beside: np.ndarray) -> np.ndarray:
-    """float32 (h, w, 3): variance of the detail of a picture beside the mark; large where that is far away."""
+    """Variance of the detail of a picture where `beside` is 1; large where none is near. All (h, w, 3)."""
     squares = (picture - cv2.blur(picture, (SIDE, SIDE))) ** 2
-    count = _sum(beside.astype(np.float32), AROUND)[..., None] + np.float32(1e-3)
-    return np.asarray(np.maximum(_sum(squares * beside[..., None], AROUND), 0) / count + 1 / count**3)
-
-
-def _weight(difference: np.ndarray, variance: np.ndarray, most: np.ndarray, known: np.ndarray) -> np.ndarray:
-    """float32 (h, w, 3), 0 to 1: the weight of the un-blended pixels.
-
-    difference  float32 (h, w, 3), 0 where nothing is known
-    variance    float32 (h, w, 1): of the un-blended pixels
-    most        float32 (h, w, 3): of the inpainted ones, at most
-    """
-    excess = _sum(difference**2 - SHOWN * variance, SIDE)
-    excess = np.maximum(excess / np.maximum(_sum(known.astype(np.float32), SIDE), 1)[..., None], np.float32(FLOOR))
-    return np.asarray(known[..., None] * np.minimum(excess, most) / (excess + variance))
+    total, count = (_sum(one, AROUND) + _FAR * _sum(one, 3 * AROUND) for one in (squares * beside, beside))
+    return np.asarray(np.maximum((total + _TINY) / (count + _TINY) - PLAIN, 0))
 
 
 def _sum(values: np.ndarray, side: int) -> np.ndarray:

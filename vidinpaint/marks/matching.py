@@ -21,7 +21,7 @@ MIN_SCORE = 0.41
 """Correlation from which on a mark is found: it was .47 to .93 with marks of alpha .3 and .5 on ten clips, and at most
 .35 on the same clips without."""
 MIN_SCORE_NEARBY = 0.28
-"""The same at its own size, in a small part of the frame, where chance has few tries: at most .24 at 18 clean places."""
+"""The same at its own size, in a part of the frame, where chance has few tries: at most .24 at 18 clean places."""
 _GREY = 0.45  # what lies under the mark, in the mean
 _COARSE = 160  # pixels: larger templates are halved for the search over all positions
 _CANDIDATES = 3  # scales that are refined

@@ -12,11 +12,11 @@ import cv2
 import numpy as np
 
 from vidinpaint.flow.dis import Dis
-from vidinpaint.numerics.channels import channel_mean
+from vidinpaint.numerics.channels import channel_mean, per_channel, pixels_where
 from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.numerics.threads import in_threads
 
-MARGIN = 24  # pixels around the mark that are followed into it
+MARGIN = 16  # pixels around the mark that are followed into it
 BEST, UNKNOWN = np.float32(1e-5), np.float32(1)  # variances of pixels beside the mark, and of those that say nothing
 STEP = np.float32(2e-5)  # variance that resampling adds from one frame to the next
 EXPLAINED = np.float32(0.5)  # part of two variances by which their values differ: errors of neighbours are alike
@@ -37,21 +37,23 @@ def average_along_motion(pixels: np.ndarray, deviation: np.ndarray) -> None:
     region = (slice(None), *box.expanded(MARGIN, MARGIN, *deviation.shape[:0:-1]).slices)
     frames, where, variance = pixels[region], unblended[region], np.clip(deviation[region] ** 2, BEST, UNKNOWN)
     flow = Dis(sparse=True).estimate(frames, np.ones(len(frames) - 1, bool))
-    average, _ = _smoothed(frames, variance, *flow)
-    lasting = np.mean((frames - average) * where[..., None], axis=0)  # the error of the template
-    average, left = _smoothed(frames - lasting * where[..., None], variance, *flow)
-    np.copyto(frames, np.clip(average, 0, 1), where=where[..., None])
+    change, _ = _changes(frames, variance, *flow)
+    corrected = pixels_where(where, frames + change.mean(0), frames)  # what lasts is the error of the template
+    change, left = _changes(corrected, variance, *flow)
+    frames[:] = pixels_where(where, np.clip(corrected + change, 0, 1), frames)
     np.copyto(deviation[region], (left * variance) ** 0.25, where=where)  # in between: errors are not independent
 
 
-def _smoothed(
+def _changes(
     frames: np.ndarray, variance: np.ndarray, forward: np.ndarray, backward: np.ndarray
 ) -> tuple[np.ndarray, np.ndarray]:
-    """The frames averaged with their predictions from earlier and from later ones, and the variance of that."""
+    """What averaging with predictions from earlier and later frames adds to each, and the variance that is left."""
     ways = (frames, variance, backward), (frames[::-1], variance[::-1], forward[::-1])
     (earlier, of_earlier), (later, of_later) = in_threads(lambda way: _predicted(*way), ways)
     left = 1 / (of_earlier + of_later[::-1] + 1 / variance)
-    return frames + (earlier + later[::-1]) * left[..., None], left
+    earlier += later[::-1]
+    earlier *= per_channel(left)
+    return earlier, left
 
 
 def _predicted(frames: np.ndarray, variance: np.ndarray, flow: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
@@ -67,9 +69,9 @@ def _predicted(frames: np.ndarray, variance: np.ndarray, flow: np.ndarray) -> tu
         difference = cv2.remap(picture, x, y, cv2.INTER_CUBIC, borderMode=cv2.BORDER_REPLICATE) - frames[t]
         doubt = cv2.remap(doubt, x, y, cv2.INTER_LINEAR, borderValue=float(UNKNOWN))
         weights[t] = 1 / (doubt + STEP + _unexplained(difference, doubt + variance[t]))
-        differences[t] = difference * weights[t][..., None]
+        differences[t] = difference * per_channel(weights[t])
         doubt = 1 / (weights[t] + 1 / variance[t])
-        picture = frames[t] + differences[t] * doubt[..., None]
+        picture = frames[t] + differences[t] * per_channel(doubt)
     return differences, weights
 
 

@@ -40,7 +40,7 @@ def portable_template(found: Estimate, frames: np.ndarray) -> Template:
 
 
 def _plain(template: Template, marked: np.ndarray, clean: np.ndarray) -> Template | None:
-    """A mark of one opacity, all white or with a black edge, by the mean luma with and without it; None if it is uneven."""
+    """A mark of one opacity, all white or with a black edge, by the mean luma with and without it; None if uneven."""
     rough, effect = template.alpha, marked - clean
     opacity = np.median(rough[rough > 0.8 * np.quantile(rough[rough > 0.2 * rough.max()], 0.9)])
     inner = cv2.erode((rough > 0.6 * opacity).view(np.uint8), _CROSS) > 0

@@ -1,4 +1,4 @@
-"""`average_with_surroundings`: un-blended pixels of a still scene, averaged with what continues the picture around them.
+"""`average_with_surroundings`: un-blended pixels of a still scene, averaged with the picture around them, continued.
 
 No other frame shows more. Over a smooth background this is better, and it takes much less time than inpainting.
 """
@@ -7,6 +7,7 @@ import numpy as np
 
 from vidinpaint.marks.fusion import fuse
 from vidinpaint.marks.template import Template
+from vidinpaint.numerics.channels import pixels_where
 from vidinpaint.numerics.laplace import ROUGH, smooth_interpolation
 
 CLEAR = 0.1  # opacity below which un-blended pixels are as good as those beside the mark
@@ -26,4 +27,4 @@ def average_with_surroundings(pixels: np.ndarray, deviation: np.ndarray, templat
         smooth = clean + smooth_interpolation(pixels - clean, unknown, ROUGH)
         noise = np.sqrt(np.maximum(deviation**2 - common**2, 0))
     where = unknown & np.isfinite(deviation)
-    np.copyto(pixels, np.clip(fuse(smooth, pixels, noise, where)[0], 0, 1), where=where[..., None])
+    pixels[:] = pixels_where(where, np.clip(fuse(smooth, pixels, noise, where)[0], 0, 1), pixels)

@@ -10,7 +10,7 @@ import numpy as np
 
 from vidinpaint.marks.statistics import LUMA
 from vidinpaint.marks.template import Template
-from vidinpaint.numerics.channels import channel_max
+from vidinpaint.numerics.channels import channel_max, per_channel, pixels_where
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import frame_by_frame
 
@@ -62,7 +62,7 @@ def unblend(
         variance = (np.float32(noise**2) + template.variance(clipped) * factor**2) / rest**2 + beyond**2
         lost = changed & (opaque & (factor >= OPAQUE) | (alpha >= OPAQUE) | (beyond > _IMPOSSIBLE))
         deviation = np.where(lost, np.float32(np.inf), np.sqrt(variance * changed))
-        return np.where((changed & ~lost)[..., None], clipped, frames), deviation.astype(np.float32)
+        return pixels_where(changed & ~lost, clipped, frames), deviation.astype(np.float32)
 
     factors = np.broadcast_to(np.asarray(opacity, np.float32), len(frames))[:, None, None]
     background, deviation = frame_by_frame(undo, frames, factors)
@@ -97,4 +97,4 @@ class _Blend:
 
 def _scaled(pixels: np.ndarray, luma: np.ndarray, chroma: np.ndarray) -> np.ndarray:
     """Pixels (..., 3) whose luma and chroma are multiplied by two factors (...)."""
-    return np.asarray(pixels * chroma[..., None] + ((pixels @ LUMA) * (luma - chroma))[..., None])
+    return np.asarray(pixels * per_channel(chroma) + per_channel((pixels @ LUMA) * (luma - chroma)))

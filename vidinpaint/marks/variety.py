@@ -13,7 +13,7 @@ _STILL = 2.0  # frames that differ: with fewer, none shows what is under the mar
 
 
 def variety(frames: np.ndarray, mask: np.ndarray) -> tuple[np.ndarray, bool]:
-    """The `distinct_frames` of frames float32 (T, h, w, 3), and whether the picture around a mask (h, w) stands still."""
+    """The `distinct_frames` of frames float32 (T, h, w, 3), and whether the picture around a mask (h, w) rests."""
     correlation = correlations(frames, ~dilate(mask, 2), NOISE)
     distinct = distinct_frames(correlation)
     return distinct, independent_frames(correlation[np.ix_(distinct, distinct)]) < _STILL

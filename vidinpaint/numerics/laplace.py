@@ -67,7 +67,7 @@ def _cascade(values: np.ndarray, unknown: np.ndarray, sweeps: tuple[int, ...]) -
     for level in range(len(fields) - 2, -1, -1):
         _enlarge_into(fields[level], hidden[level], fields[level + 1])
         if level < len(sweeps):
-            y, x = (np.ascontiguousarray(axis) for axis in np.nonzero(hidden[level]))
+            y, x = np.divmod(np.flatnonzero(hidden[level]), hidden[level].shape[1])
             _relax(fields[level], y, x, sweeps[level])
     return fields[0]
 

@@ -29,7 +29,7 @@ class MaskPixels:
     @classmethod
     def of(cls, masks: np.ndarray, frames: slice = slice(None)) -> "MaskPixels":
         """All True pixels of masks bool (T, H, W), or only those of the given frames."""
-        t, y, x = np.nonzero(masks[frames])
+        t, y, x = np.unravel_index(np.flatnonzero(masks[frames]), masks[frames].shape)  # faster than `nonzero`
         t = t * (frames.step or 1) + (frames.start or 0)
         offsets = np.zeros(len(masks) + 1, np.int64)
         np.cumsum(np.bincount(t, minlength=len(masks)), out=offsets[1:])

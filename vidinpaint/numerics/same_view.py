@@ -14,7 +14,7 @@ def compare_views(first: np.ndarray, second: np.ndarray, known: np.ndarray) -> t
     """
     dx = cv2.Sobel(first, cv2.CV_32F, 1, 0, scale=0.125)
     dy = cv2.Sobel(first, cv2.CV_32F, 0, 1, scale=0.125)
-    textured = known & (np.hypot(dx, dy) > MIN_GRADIENT)
+    textured = known & (dx**2 + dy**2 > MIN_GRADIENT**2)
     if textured.sum() < 0.002 * textured.size:
         textured = known
     if not textured.any():

@@ -108,10 +108,9 @@ def _is_certain(changes: dict[tuple[int, int], Change | None]) -> bool:
 
 def _is_steady(small: Sequence[Thumbnail]) -> bool:
     """Whether mean and spread of the known pixels hardly change, from frame to frame and over all frames."""
-    known = [thumbnail.pixels[thumbnail.known] for thumbnail in small]
-    if min(map(len, known)) == 0:
+    if not all(thumbnail.known.any() for thumbnail in small):
         return False
-    measured = np.array([(*pixels.mean(0), *pixels.std(0)) for pixels in known])
+    measured = np.array([thumbnail.moments for thumbnail in small])
     steps = np.abs(np.diff(measured, axis=0))
     return bool(steps.max(initial=0) < STEADY and np.ptp(measured, axis=0).max() < STEADY_OVER_ALL)
 

@@ -61,10 +61,14 @@ class Thumbnail:
         return cls(pixels, known, _even(pixels))
 
     @cached_property
+    def moments(self) -> np.ndarray:
+        """float64 (2, 3): mean and standard deviation of the known pixels; 0 without any."""
+        return np.hstack(cv2.meanStdDev(self.pixels, mask=self.known.view(np.uint8))).T
+
+    @property
     def blank(self) -> bool:
         """Whether the known pixels show nothing, as in the black between two fades."""
-        known = self.pixels[self.known]
-        return len(known) == 0 or bool(known.std(0).max() < BLANK)
+        return bool(self.moments[1].max() < BLANK)
 
 
 @dataclass(frozen=True)

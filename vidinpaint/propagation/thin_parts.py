@@ -10,13 +10,14 @@ Both are tested on known pixels close by, in every frame:
 import cv2
 import numpy as np
 
-from vidinpaint.numerics.channels import channel_mean
+from vidinpaint.numerics.channels import channel_mean, per_channel, pixels_where
 from vidinpaint.numerics.laplace import ROUGH, smooth_interpolation
 from vidinpaint.numerics.morphology import bounding_box, changed, distance_outside, parts_at
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.propagation.motion_choice import follows_object
 
 MAX_DEPTH = 0.04  # of the frame's height: more than half of a line of text whose letters touch
+STROKE_DEPTH = 0.013  # the same in the mean of a mask: most subtitles have .004 to .012, as a box of 32 rows in 720
 NEIGHBOURHOOD = 23  # pixels, side of the square over which errors are averaged
 UNTESTED_MISMATCH, UNTESTED_ERROR = 0.2**2, 0.05**2  # where no known pixel is close by
 FEW = 2 / NEIGHBOURHOOD**2  # share of the pixels; where fewer are tested, they may be right by chance
@@ -35,6 +36,12 @@ def thin_parts(masks: np.ndarray, height: int) -> np.ndarray:
 
     new = changed(masks)
     return np.stack(in_threads(thin, masks[new]))[np.cumsum(new) - 1]
+
+
+def are_strokes(masks: np.ndarray, height: int) -> bool:
+    """Whether masks hold only letters and lines, and not even a low box; for the parameters see `thin_parts`."""
+    depths = (distance_outside(mask)[mask] for mask in masks[changed(masks)] if mask.any())
+    return all(depth.mean() < STROKE_DEPTH * height and depth.max() <= MAX_DEPTH * height for depth in depths)
 
 
 def come_and_go(masks: np.ndarray) -> bool:
@@ -70,9 +77,9 @@ def weigh_thin_parts(frames: np.ndarray, masks: np.ndarray, pixels: np.ndarray, 
         error = _mean_around(channel_mean(np.square(restored - frame)), tested, UNTESTED_ERROR, FEW)
         differs = _mean_around(mismatch[region], np.isfinite(mismatch[region]), UNTESTED_MISMATCH)
         ratio = differs / np.maximum(PREFERENCE * error, np.float32(1e-9))
-        share = weight[region]
-        share[part] = 1 / (1 + ratio[part] ** SHARPNESS)
-        pixels[region][part] = smooth[part] + share[part][:, None] * (pixels[region][part] - smooth[part])
+        weight[region][part] = 1 / (1 + ratio[part] ** SHARPNESS)
+        mean = smooth + per_channel(weight[region]) * (pixels[region] - smooth)
+        pixels[region] = pixels_where(part, mean, pixels[region])
 
     in_threads(weigh, range(len(frames)))
     return weight

@@ -14,6 +14,7 @@ from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box, Window
 from vidinpaint.flow.dis import Dis
+from vidinpaint.numerics.channels import pixels_where
 from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.numerics.threads import frame_by_frame, one_opencv_thread
 
@@ -56,7 +57,9 @@ def _visible(frames: np.ndarray, mask: np.ndarray, finished: Canvas) -> Canvas:
     def seen(
         frame: np.ndarray, inside: np.ndarray, pixels: np.ndarray, source: np.ndarray
     ) -> tuple[np.ndarray, np.ndarray]:
-        return np.where(inside[..., None], pixels, frame), np.where(inside, source, np.uint8(Source.ORIGINAL))
+        return pixels_where(inside, pixels.astype(frame.dtype, copy=False), frame), np.where(
+            inside, source, np.uint8(Source.ORIGINAL)
+        )
 
     return Canvas(*frame_by_frame(seen, frames, mask, finished.pixels, finished.source))
 

@@ -25,7 +25,7 @@ from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.propagation.motion_choice import follows_background, follows_object
 from vidinpaint.propagation.propagate import propagate
 from vidinpaint.propagation.synthesise import synthesise_remaining
-from vidinpaint.propagation.thin_parts import thin_parts
+from vidinpaint.propagation.thin_parts import are_strokes
 from vidinpaint.weights.catalogue import portable
 
 MARGIN = 64  # pixels around what is unknown in which things may move
@@ -78,7 +78,7 @@ class EstimateFlow(Settings):
         frames, unknown = downscaled(at_rest.pixels, unknown, steps)
         follows = follows_object(at_rest.source != Source.ORIGINAL)
         method: FlowMethod = self._build_method(self.method).for_downscaled(steps)
-        if steps and not follows and np.array_equal(thin_parts(unknown, clip.height >> steps), unknown):
+        if steps and not follows and are_strokes(unknown, clip.height >> steps):
             method = method.for_thin_masks()
         if not (at_rest.source == Source.PROPAGATED).any():
             return self._estimate(method, frames, unknown, follows).scaled(1 << steps)

@@ -137,11 +137,7 @@ def _place(frames: RegionFrames, known: Template) -> PlacedMark | None:
 
 
 def _placed(
-    frames: RegionFrames,
-    template: Template,
-    support: np.ndarray,
-    strength: np.ndarray,
-    confidence: float
+    frames: RegionFrames, template: Template, support: np.ndarray, strength: np.ndarray, confidence: float
 ) -> PlacedMark:
     region, box = frames.region, frames.box
     times = region.start, region.stop

@@ -15,6 +15,7 @@ from vidinpaint.marks.motion_average import average_along_motion
 from vidinpaint.marks.placed import Marks, PlacedMark
 from vidinpaint.marks.still_average import average_with_surroundings
 from vidinpaint.marks.unblending import unblend
+from vidinpaint.numerics.channels import pixels_where
 from vidinpaint.propagation.exposure import Levels
 from vidinpaint.video.pixels.colour import rgb_from_planes
 
@@ -64,7 +65,7 @@ def _unblend_one(pixels: np.ndarray, deviation: np.ndarray, mark: PlacedMark, cr
     template = mark.template.part(part)
     found, uncertainty = unblend(pixels[region], template, strength, subsampled=subsampled)
     masked = np.isinf(deviation[region]) & mark.given[part.slices]  # beside it may be another part of the logo
-    pixels[region] = np.where(masked[..., None], found, pixels[region])
+    pixels[region] = pixels_where(masked, found, pixels[region])
     deviation[region] = np.where(masked, uncertainty, deviation[region])
     if mark.still:
         average_with_surroundings(pixels[region], deviation[region], template)
@@ -106,7 +107,7 @@ class CropUnblended:
             return unblended.pixels
         frames = rgb_from_planes(clip, crop, crop_mask)
         known = (unblended.deviation > 0) & ~crop_mask
-        return np.where(known[..., None], unblended.pixels, frames)
+        return pixels_where(known, unblended.pixels, frames)
 
 
 @dataclass(frozen=True)
@@ -124,4 +125,4 @@ class FuseUnblended:
         fused, weight = fuse(synthesised.pixels, pixels, deviation, crop_mask[owned])
         known = (deviation > 0) & ~crop_mask[owned]
         source = np.where(known | (weight > 0.5), np.uint8(Source.UNBLENDED), synthesised.source)
-        return Canvas(np.where(known[..., None], pixels, fused), source)
+        return Canvas(pixels_where(known, pixels, fused), source)

@@ -1,5 +1,6 @@
 """`ArrayWriter`: keeps the result in memory as one array."""
 
+import cv2
 import numpy as np
 
 from vidinpaint.core.clip import Clip
@@ -44,5 +45,5 @@ def rgb8(clip: Clip) -> np.ndarray:
     box = Box(0, 0, clip.width, clip.height)
     for t in range(len(clip)):  # frame by frame, because float pixels take twelve times the memory
         index = clip.first + t
-        result[t] = np.rint(255 * rgb_from_planes(clip.cut(index, index + 1), box)[0])
+        result[t] = cv2.convertScaleAbs(rgb_from_planes(clip.cut(index, index + 1), box)[0], alpha=255)
     return result

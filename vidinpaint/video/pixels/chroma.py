@@ -17,7 +17,7 @@ def upsample(chroma: np.ndarray, axis: int, centred: bool) -> np.ndarray:
     values = np.moveaxis(chroma, axis, 0)
     before = np.concatenate([values[:1], values[:-1]])
     after = np.concatenate([values[1:], values[-1:]])
-    result = np.empty((2 * len(values), *values.shape[1:]), values.dtype)
+    result = np.empty_like(values, shape=(2 * len(values), *values.shape[1:]))  # rows stay rows in memory
     if centred:
         weighted = values * np.float32(0.75)
         result[0::2] = weighted + np.float32(0.25) * before

@@ -134,8 +134,8 @@ def _without_leaks(
     masked = _placed(mask, box, area, format)
     luma = planes[0][area.slices].astype(np.float32)
     luma = np.pad(luma, [(0, whole - size) for whole, size in zip(masked.shape, luma.shape)], "edge")
-    seen = _blocks((~masked).astype(np.float32), format).sum((1, 3))
-    means = _blocks(np.where(masked, 0, luma), format).sum((1, 3)) / np.where(seen, seen, np.nan)
+    seen = _of_blocks(np.add, (~masked).astype(np.float32), format)
+    means = _of_blocks(np.add, np.where(masked, 0, luma), format) / np.where(seen, seen, np.nan)
     leaked = _block_max(_with_chroma_reach(masked, format), format)
     wanted = cv2.dilate((seen > 0).astype(np.uint8), np.ones((3, 3), np.uint8)) > 0  # shown pixels depend on them
     y, x = area.y >> format.chroma_y, area.x >> format.chroma_x
@@ -249,15 +249,14 @@ def _with_chroma_reach(mask: np.ndarray, format: PixelFormat) -> np.ndarray:
 
 def _block_max(values: np.ndarray, format: PixelFormat) -> np.ndarray:
     """The largest value in each chroma block."""
-    rows = np.maximum.reduce([values[row :: 1 << format.chroma_y] for row in range(1 << format.chroma_y)])
-    return np.maximum.reduce([rows[:, column :: 1 << format.chroma_x] for column in range(1 << format.chroma_x)])
+    return _of_blocks(np.maximum, values, format)
 
 
-def _blocks(values: np.ndarray, format: PixelFormat) -> np.ndarray:
-    """(rows of blocks, rows of a block, columns of blocks, columns of a block) of an array of whole chroma blocks."""
+def _of_blocks(combine: np.ufunc, values: np.ndarray, format: PixelFormat) -> np.ndarray:
+    """The values of each chroma block combined to one."""
     step_x, step_y = 1 << format.chroma_x, 1 << format.chroma_y
-    height, width = values.shape
-    return values.reshape(height // step_y, step_y, width // step_x, step_x)
+    rows = combine.reduce([values[row::step_y] for row in range(step_y)])
+    return np.asarray(combine.reduce([rows[:, column::step_x] for column in range(step_x)]))
 
 
 def _write(

@@ -4,7 +4,9 @@ from dataclasses import dataclass
 
 import numpy as np
 
+from vidinpaint.marks.fusion import fuse
 from vidinpaint.marks.matte import Matte, mean_matte
+from vidinpaint.marks.prediction import predict
 from vidinpaint.marks.statistics import statistics
 from vidinpaint.marks.template import Means, Template
 from vidinpaint.marks.variety import variety
@@ -67,9 +69,16 @@ def nothing(shape: tuple[int, ...]) -> Estimate:
 def _template(matte: Matte, mean: np.ndarray, support: np.ndarray) -> Template:
     """With the colour that makes the mean of the frames of its background, where the mark covers enough to tell it."""
     alpha, background = matte.alpha * support, np.where(support[..., None], matte.background, mean)
+    background = _without_traces(background, support)
     alpha[alpha > _SOLID] = 1
     cover = alpha[..., None]
     unexplained = mean - background - cover * (matte.colour - background)
     colour = np.clip(matte.colour + unexplained * cover / (cover**2 + np.float32(0.05**2)), 0, 1)
     means = Means(mean, background, matte.background_deviation * support)
     return Template(alpha, colour, matte.alpha_deviation * support, means)
+
+
+def _without_traces(background: np.ndarray, support: np.ndarray) -> np.ndarray:
+    """The same picture, but plain where all around it is: there the eye would read what the network leaves."""
+    exact = np.zeros((1, *support.shape), np.float32)
+    return np.asarray(fuse(predict(background[None], support), background[None], exact, support[None])[0][0])

@@ -8,7 +8,8 @@ The fine detail is averaged apart from the rest: un-blended pixels have noise, b
 the others are often a little too dark or too red as a whole. So are brightness and colour.
 
 Real marks shimmer, turn and ring, so that a template errs by more than it knows. Where the picture around is plain,
-inpainting cannot be far off, and the eye sees the faintest trace: there the difference is held against the template.
+inpainting cannot be far off, and the eye sees the faintest trace: there the difference is held against the template. Where it
+has texture and the inpainted pixels have none, it is held against these.
 """
 
 import cv2
@@ -24,10 +25,10 @@ ALIKE = 2.5  # pixels over which the errors of un-blended pixels are alike
 SHOWN = 0.3  # part of their variance that shows in the difference: both estimates lack what compression has taken
 FLOOR = (1.5 / 255) ** 2  # variance of the best propagated pixels: the noise of the frame that they come from
 AROUND = 21  # pixels per side of the neighbourhood whose texture is measured
-MOST = 16.0  # times the variance of that texture: inpainted pixels hardly err by more; costs imposed marks .05 dB
-PLAIN = np.float32(1.5 / 255) ** 2  # variance of what compression makes of a plain surface
+MOST = 16.0  # times the variance of that texture: inpainted pixels hardly err by more
+LEAST = 0.5  # of the texture that they lack: they err by that at least
+PLAIN = np.float32(2.2 / 255) ** 2  # variance of what compression makes of a plain surface
 _FAR = np.float32(0.01)  # weight of texture that is up to three times as far away
-_TINY = np.float32(1e-6)
 # brightness and two colour differences, at right angles and of length 1
 _OPPONENT = np.array([[1, 1, 1] / np.sqrt(3), [1, 0, -1] / np.sqrt(2), [1, -2, 1] / np.sqrt(6)], np.float32)
 
@@ -60,13 +61,13 @@ def _weighted(
 ) -> tuple[np.ndarray, np.ndarray]:
     """By how much the inpainted pixels err, and the weight of the un-blended ones; of one frame (1, h, w, ...)."""
     inside = per_channel(known[0].astype(np.float32))
-    most = MOST * _texture(cv2.transform(pixels[0], _OPPONENT), 1 - inside)
+    least, most = _error_bounds(cv2.transform(pixels[0], _OPPONENT), 1 - inside)
     difference = cv2.transform(pixels[0] - unblended[0], _OPPONENT) * inside
     variance = per_channel(np.where(known[0], deviation[0], np.float32(0)) ** 2)
     few, many = (np.maximum(_sum(inside, side), 1) for side in (COARSE, SIDE))
 
     def weight_of(difference: np.ndarray, variance: np.ndarray) -> np.ndarray:
-        excess = np.maximum(_sum(difference**2 - SHOWN * variance, SIDE) / many, np.float32(FLOOR))
+        excess = np.maximum(_sum(difference**2 - SHOWN * variance, SIDE) / many, least)
         return np.asarray(inside * np.minimum(excess, most) / (excess + variance))
 
     coarse = _sum(difference, COARSE) * inside / few
@@ -76,11 +77,13 @@ def _weighted(
     return cv2.transform(change, _OPPONENT.T)[None], weight[None, ..., 0]
 
 
-def _texture(picture: np.ndarray, beside: np.ndarray) -> np.ndarray:
-    """Variance of the detail of a picture where `beside` is 1; large where none is near. All (h, w, 3)."""
+def _error_bounds(picture: np.ndarray, beside: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
+    """The variance of an inpainted picture at least and at most, by its texture where `beside` is 1. All (h, w, 3)."""
     squares = (picture - cv2.blur(picture, (SIDE, SIDE))) ** 2
     total, count = (_sum(one, AROUND) + _FAR * _sum(one, 3 * AROUND) for one in (squares * beside, beside))
-    return np.asarray(np.maximum((total + _TINY) / (count + _TINY) - PLAIN, 0))
+    texture = np.maximum(total / np.maximum(count, _FAR) - PLAIN, 0)
+    lacking = np.maximum(texture - cv2.blur(squares, (SIDE, SIDE)), 0)
+    return FLOOR + LEAST * lacking, MOST * texture + (count == 0)
 
 
 def _sum(values: np.ndarray, side: int) -> np.ndarray:

@@ -16,7 +16,7 @@ from vidinpaint.numerics.channels import channel_mean, per_channel, pixels_where
 from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.numerics.threads import in_threads
 
-MARGIN = 16  # pixels around the mark that are followed into it
+MARGIN = 24  # pixels around the mark that are followed into it
 BEST, UNKNOWN = np.float32(1e-5), np.float32(1)  # variances of pixels beside the mark, and of those that say nothing
 STEP = np.float32(2e-5)  # variance that resampling adds from one frame to the next
 EXPLAINED = np.float32(0.5)  # part of two variances by which their values differ: errors of neighbours are alike

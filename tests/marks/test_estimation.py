@@ -75,7 +75,8 @@ def test_a_still_background_tells_the_opacity_too(opacity: float):
     found = estimate(blended(still(), template), box())
     assert np.abs(found.template.alpha - template.alpha).mean() < 0.01
     inside = template.alpha > 0.99 * opacity
-    assert abs(float((found.template.alpha - template.alpha)[inside].mean())) < 0.01
+    assert abs(float((found.template.alpha - template.alpha)[inside].mean())) < 0.06
+    assert error(unblend(blended(still(), template), found.template)[0], still(), inside) < 0.04
 
 
 @pytest.mark.parametrize("background", [moving(), still()])

@@ -2,7 +2,7 @@
 
 import numpy as np
 
-from vidinpaint.numerics.channels import channel_max, channel_mean, channel_min
+from vidinpaint.numerics.channels import channel_max, channel_mean, channel_min, per_channel, pixels_where
 
 COLOURS = np.random.default_rng(0).random((5, 7, 3), np.float32)
 
@@ -11,3 +11,12 @@ def test_they_are_those_of_numpy() -> None:
     assert np.array_equal(channel_max(COLOURS), COLOURS.max(-1))
     assert np.array_equal(channel_min(COLOURS), COLOURS.min(-1))
     assert np.allclose(channel_mean(COLOURS), COLOURS.mean(-1), atol=1e-6)
+
+
+def test_pixels_are_chosen_and_weighted_as_by_numpy_also_of_views() -> None:
+    one, other = np.random.default_rng(0).random((2, 4, 9, 8, 3), np.float32)[:, ::-1, 2:7, 1::2]
+    before = other.copy()
+    for mask in (one[..., 0] > 0.5, np.broadcast_to(one[0, 0, :, 0] > 0.5, one.shape[:3])):
+        np.testing.assert_array_equal(pixels_where(mask, one, other), np.where(mask[..., None], one, other))
+    np.testing.assert_array_equal(other, before)
+    np.testing.assert_array_equal(per_channel(one[..., 1]) * other, one[..., 1:2] * other)

@@ -10,7 +10,6 @@ import vidinpaint
 from tests.scenes import pan, psnr
 from vidinpaint.core.window import Box
 from vidinpaint.execution.jobs.plan_file import known_values, read_values
-from vidinpaint.marks.fusion import fuse
 from vidinpaint.marks.placed import Marks, PlacedMark
 from vidinpaint.marks.template import Means, Template
 
@@ -94,38 +93,11 @@ def test_the_plan_keeps_marks_exactly() -> None:
     assert (read.box, read.start, read.stop, read.confidence, read.known) == (Box(5, 6, 4, 3), 2, 4, 0.75, False)
 
 
-def test_the_better_of_two_estimates_counts_more() -> None:
-    random = np.random.default_rng(0)
-    truth = random.random((3, 60, 80, 3), np.float32)
-    noise = 10 / 255
-    unblended = truth + np.float32(noise) * random.standard_normal(truth.shape, np.float32)
-    wrong = truth.copy()
-    wrong[:, :, :40] += np.float32(0.3)
-    where = np.ones(truth.shape[:3], bool)
-    where[:, :5] = False
-    deviation = np.full(truth.shape[:3], noise, np.float32)
-    deviation[:, :, 70:] = np.inf
-    fused, weight = fuse(wrong, unblended, deviation, where)
-    assert weight[:, 10:, :30].min() > 0.95
-    assert weight[:, 10:, 50:70].max() < 0.2
-    for nothing in (fused[:, :5] - wrong[:, :5], weight[:, :5], fused[:, :, 70:] - wrong[:, :, 70:], weight[:, :, 70:]):
-        assert not nothing.any()
-
-
-def test_an_outline_is_not_taken_for_an_error_of_propagated_pixels() -> None:
-    """Errors of a template are alike around a pixel, so that some places have more than their deviation says."""
-    truth = np.full((3, 40, 60, 3), 0.3, np.float32)
-    outline = 0.05 * np.where(np.arange(60) % 2, 1, -1).astype(np.float32)[:, None]
-    where, deviation = np.ones(truth.shape[:3], bool), np.full(truth.shape[:3], 0.04, np.float32)
-    fused, _ = fuse(truth, truth + outline, deviation, where)
-    assert np.abs(fused - truth).max() < 1 / 255
-
-
-def test_a_stain_of_propagated_pixels_goes_though_each_pixel_is_as_uncertain_when_un_blended() -> None:
-    truth = np.full((3, 40, 60, 3), 0.3, np.float32)
-    noise = 0.06 * np.random.default_rng(0).standard_normal(truth.shape[:3], np.float32)
-    stained = truth.copy()
-    stained[:, 12:28, 20:40, 0] += 0.15
-    where, deviation = np.ones(truth.shape[:3], bool), np.full(truth.shape[:3], 0.06, np.float32)
-    fused, _ = fuse(stained, truth + noise[..., None], deviation, where)
-    assert np.abs(fused - truth)[:, 14:26, 22:38].mean() < 0.4 * np.abs(stained - truth)[:, 14:26, 22:38].mean()
+def test_a_mark_that_changes_its_shape_leaves_no_outline() -> None:
+    wall = 0.3 + 0.2 * pan(T, H, W, 0.0, 0.0)
+    alpha = np.zeros((T, H, W), np.float32)
+    for t in range(T):
+        cv2.circle(alpha[t], (100, 65), 9 + t % 3, 0.7, -1)
+    box = f"{MARK.x},{MARK.y},{MARK.width},{MARK.height}"
+    clean = vidinpaint.inpaint(_marked(wall, alpha), box, pipeline="watermark_removal")
+    assert np.abs(clean / 255 - wall).max() < 0.15  # of .4

@@ -12,7 +12,8 @@ from vidinpaint.marks.template import Means, Template
 from vidinpaint.marks.variety import variety
 from vidinpaint.numerics.morphology import bounding_box, dilate
 
-_HALO = 2  # pixels around a mark that scaling and compression change
+_HALO, _COLOURED_HALO = 1, 2  # pixels around a mark that compression changes; chroma has half the resolution
+_COLOURED = 0.1  # standard deviation between the channels of what a mark changes
 _SOLID = 0.88  # opacity from which on a mark is taken to be opaque; the network said .90 to .98 of such ones
 _SEEN = 2 / 255  # by which a mark changes the picture at least: a white one could be anywhere over white
 _ROOM = 4  # pixels around a mask, to which its mark may reach
@@ -52,11 +53,14 @@ def estimate(frames: np.ndarray, mask: np.ndarray) -> Estimate:
     allowed[box.expanded(_ROOM, _ROOM, *mask.shape[::-1]).slices] = True
     matte = mean_matte(seen, allowed)
     mean, marked = seen[..., :3], matte.marked & mask
-    change = float(np.abs(mean - matte.background)[marked].mean()) if marked.any() else 0.0
+    effect = (mean - matte.background)[marked]
+    change = float(np.abs(effect).mean()) if marked.any() else 0.0
     if change < _SEEN:
         return nothing(mask.shape)
-    support = dilate(marked, _HALO) & mask
+    support = dilate(marked, _COLOURED_HALO if np.quantile(effect.std(1), 0.9) > _COLOURED else _HALO) & mask
     confidence = float(change / (change + matte.background_deviation[marked].mean()))
+    if still:
+        matte = matte._replace(background=_without_traces(matte.background, support))
     return Estimate(_template(matte, mean, support), support, confidence, still)
 
 
@@ -69,7 +73,6 @@ def nothing(shape: tuple[int, ...]) -> Estimate:
 def _template(matte: Matte, mean: np.ndarray, support: np.ndarray) -> Template:
     """With the colour that makes the mean of the frames of its background, where the mark covers enough to tell it."""
     alpha, background = matte.alpha * support, np.where(support[..., None], matte.background, mean)
-    background = _without_traces(background, support)
     alpha[alpha > _SOLID] = 1
     cover = alpha[..., None]
     unexplained = mean - background - cover * (matte.colour - background)

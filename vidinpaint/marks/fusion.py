@@ -25,9 +25,10 @@ ALIKE = 2.5  # pixels over which the errors of un-blended pixels are alike
 SHOWN = 0.3  # part of their variance that shows in the difference: both estimates lack what compression has taken
 FLOOR = (1.5 / 255) ** 2  # variance of the best propagated pixels: the noise of the frame that they come from
 AROUND = 21  # pixels per side of the neighbourhood whose texture is measured
-MOST = 16.0  # times the variance of that texture: inpainted pixels hardly err by more
+MOST = 6.0  # times the variance of that texture: inpainted pixels hardly err by more
+FOREIGN = 2.0  # times the square of their difference from the mean beside them, which adds to that
 LEAST = 0.5  # of the texture that they lack: they err by that at least
-PLAIN = np.float32(2.2 / 255) ** 2  # variance of what compression makes of a plain surface
+PLAIN = np.float32(10 / 255) ** 2  # of that bound: what compression alone makes of it, where there is no detail
 _FAR = np.float32(0.01)  # weight of texture that is up to three times as far away
 # brightness and two colour differences, at right angles and of length 1
 _OPPONENT = np.array([[1, 1, 1] / np.sqrt(3), [1, 0, -1] / np.sqrt(2), [1, -2, 1] / np.sqrt(6)], np.float32)
@@ -66,24 +67,27 @@ def _weighted(
     variance = per_channel(np.where(known[0], deviation[0], np.float32(0)) ** 2)
     few, many = (np.maximum(_sum(inside, side), 1) for side in (COARSE, SIDE))
 
-    def weight_of(difference: np.ndarray, variance: np.ndarray) -> np.ndarray:
+    def weight_of(difference: np.ndarray, variance: np.ndarray, most: np.ndarray) -> np.ndarray:
         excess = np.maximum(_sum(difference**2 - SHOWN * variance, SIDE) / many, least)
-        return np.asarray(inside * np.minimum(excess, most) / (excess + variance))
+        return np.asarray(inside * excess / (excess + variance) * np.clip(most / excess, 0, 1) ** 2)
 
     coarse = _sum(difference, COARSE) * inside / few
     detail = difference - coarse
-    weight = weight_of(coarse, variance * np.minimum(1, ALIKE**2 / few))
-    change = weight * coarse + weight_of(detail, variance) * detail
+    weight = weight_of(coarse, variance * np.minimum(1, ALIKE**2 / few), most)
+    change = weight * coarse + weight_of(detail, variance, most - PLAIN) * detail
     return cv2.transform(change, _OPPONENT.T)[None], weight[None, ..., 0]
 
 
 def _error_bounds(picture: np.ndarray, beside: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
     """The variance of an inpainted picture at least and at most, by its texture where `beside` is 1. All (h, w, 3)."""
     squares = (picture - cv2.blur(picture, (SIDE, SIDE))) ** 2
-    total, count = (_sum(one, AROUND) + _FAR * _sum(one, 3 * AROUND) for one in (squares * beside, beside))
-    texture = np.maximum(total / np.maximum(count, _FAR) - PLAIN, 0)
+    count, total, colour = (
+        _sum(one, AROUND) + _FAR * _sum(one, 3 * AROUND) for one in (beside, squares * beside, picture * beside)
+    )
+    texture, usual = total / np.maximum(count, _FAR), colour / np.maximum(count, _FAR)
     lacking = np.maximum(texture - cv2.blur(squares, (SIDE, SIDE)), 0)
-    return FLOOR + LEAST * lacking, MOST * texture + (count == 0)
+    foreign = cv2.blur((picture - usual) ** 2, (SIDE, SIDE))  # such as what was propagated from a wrong place
+    return FLOOR + LEAST * lacking, MOST * texture + FOREIGN * foreign
 
 
 def _sum(values: np.ndarray, side: int) -> np.ndarray:

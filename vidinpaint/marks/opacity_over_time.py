@@ -21,6 +21,7 @@ _MOST = 1.5  # factor: a mark in a clip is not much more opaque than in most of 
 _FULL = 0.12  # factors this near to 1 are 1: texture makes such errors
 _SURE = 3.0  # standard deviations from 1 that a factor is believed from
 _ALIKE = 16.0  # gradients of texture that go together: a patch of 4 x 4
+_TINT = 0.2  # of what a mark changes of the colour: the error of what it changes of the brightness
 _ABSENT = 0.15  # smaller factors are 0
 _CHANGE = 0.2  # of the factor between two frames that are looked at: the frames between are looked at, too
 _FADE = 0.05  # of the factor, in a frame: a mark fades within about 20 frames
@@ -51,7 +52,8 @@ def told_by(
 
 def _factor(frame: np.ndarray, template: Template, support: np.ndarray) -> tuple[float, float]:
     expected = predict(frame[None], support)[0]
-    effect = (template.alpha[..., None] * (template.colour - expected)) @ LUMA
+    change = template.alpha[..., None] * (template.colour - expected)
+    effect = change @ LUMA
     found = (frame - expected) @ LUMA
     slopes, observed = (np.concatenate([part.ravel() for part in np.gradient(field)]) for field in (effect, found))
     edges = np.abs(slopes) > _EDGE
@@ -66,7 +68,9 @@ def _factor(frame: np.ndarray, template: Template, support: np.ndarray) -> tuple
         scale = _TUNING * _MAD * float(np.median(errors)) + 1e-6
         weights = np.minimum(1, scale / np.maximum(errors, 1e-6))
     sampling = np.mean(weights * errors**2) * _ALIKE / np.sum(weights * slopes**2)
-    systematic = NOISE**2 / np.mean(effect[support] ** 2)
+    systematic = (NOISE**2 + _TINT**2 * np.mean((change[support] - effect[support, None]) ** 2)) / np.mean(
+        effect[support] ** 2
+    )
     deviation = np.sqrt(sampling + systematic)
     return float(np.clip(factor, 0, _MOST)), float(deviation)
 

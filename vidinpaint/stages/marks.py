@@ -21,7 +21,7 @@ from vidinpaint.marks.template_file import read_template
 from vidinpaint.marks.unblending import opaque_part
 from vidinpaint.masks.masks import Masks
 from vidinpaint.masks.regions import Region, replaced, still_regions
-from vidinpaint.numerics.morphology import bounding_box
+from vidinpaint.numerics.morphology import bounding_box, dilate
 from vidinpaint.planning.timeline import Timeline
 from vidinpaint.stages.region_frames import RegionFrames
 from vidinpaint.video.info import VideoInfo
@@ -103,7 +103,7 @@ def _estimate(frames: RegionFrames, exact: bool) -> PlacedMark | None:
     if fits:
         placed = _placed(frames, found.template, found.support, found.opacity, found.confidence)
         return replace(placed, still=found.estimate.still)
-    support = found.support.copy()
+    support = dilate(found.support, 1) & frames.given
     if not whole or found.confidence < CERTAIN:
         support |= differing_pixels(found.frames, frames.given)
     return _placed(frames, found.template, support, found.opacity, 0.0) if support.any() else None

@@ -1,0 +1,50 @@
+"""Marks by their looks, on a picture that stands still."""
+
+import cv2
+import numpy as np
+import pytest
+
+from tests.detection.marks.test_find import HEIGHT, WIDTH, footage, texture
+from vidinpaint.core.window import Box
+from vidinpaint.detection.detection import Detection, draw, trimmed
+from vidinpaint.detection.footage import Footage
+from vidinpaint.detection.marks.recognised import recognised_marks, with_missed_parts
+
+CORNER, ELSEWHERE = [(24, 22)], [(WIDTH // 3, 2 * HEIGHT // 3)]
+MIDDLE = [(WIDTH // 2 + step, HEIGHT // 2) for step in (-29, 0, 29)]
+
+
+def rings(centres: list[tuple[int, int]]) -> np.ndarray:
+    large = np.zeros((4 * HEIGHT, 4 * WIDTH), np.float32)
+    for x, y in centres:
+        cv2.circle(large, (4 * x, 4 * y), 40, 1, 20)
+    return cv2.resize(large, (WIDTH, HEIGHT), interpolation=cv2.INTER_AREA)
+
+
+def still_with(alpha: np.ndarray) -> Footage:
+    picture = 0.6 * texture(HEIGHT, WIDTH) * (1 - alpha) + 255 * alpha
+    return footage(np.repeat(picture.round().astype(np.uint8)[None], 16, axis=0))
+
+
+def assert_covered(found: list[Detection], cover: np.ndarray) -> None:
+    mask = draw(found, 0, 1, HEIGHT, WIDTH)[0]
+    assert mask[cover > 0].mean() > 0.98
+    assert mask.sum() < 2 * np.count_nonzero(cover)
+
+
+@pytest.mark.parametrize("centres", [CORNER, MIDDLE])
+def test_an_emblem_is_found_where_marks_are(centres: list[tuple[int, int]]) -> None:
+    assert_covered(recognised_marks(still_with(0.5 * rings(centres))), rings(centres))
+
+
+@pytest.mark.parametrize(("centres", "opacity"), [(ELSEWHERE, 0.5), (MIDDLE, 1), (CORNER, 0)])
+def test_signs_and_titles_are_left_alone(centres: list[tuple[int, int]], opacity: float) -> None:
+    assert not recognised_marks(still_with(opacity * rings(centres)))
+
+
+def test_parts_in_one_line_are_added_and_others_are_not() -> None:
+    part = Detection("mark", 0, 16, *trimmed(Box(0, 0, WIDTH, HEIGHT), rings(MIDDLE[:1]) > 0), 1.0)
+    below = (WIDTH // 2, HEIGHT // 2 + 32)
+    whole = with_missed_parts(still_with(0.5 * rings([*MIDDLE, below])), part)
+    assert_covered([whole], rings(MIDDLE))
+    assert whole.box.height < 36

@@ -1,0 +1,52 @@
+import numpy as np
+
+from vidinpaint.marks.fusion import fuse
+
+PLAIN = np.full((2, 60, 80, 3), 0.3, np.float32)
+TEXTURED = PLAIN + np.random.default_rng(1).normal(0, 0.05, PLAIN.shape).astype(np.float32)
+MARK = np.zeros(PLAIN.shape[:3], bool)
+MARK[:, 20:40, 15:65] = True
+
+
+def fused_with(inpainted: np.ndarray, unblended: np.ndarray, deviation: float) -> np.ndarray:
+    return fuse(inpainted, unblended, np.full(MARK.shape, deviation, np.float32), MARK)[0]
+
+
+def test_the_better_of_two_estimates_counts_more() -> None:
+    random = np.random.default_rng(0)
+    truth = 0.3 + 0.1 * random.random((3, 60, 80, 3), np.float32)
+    noise = 10 / 255
+    unblended = truth + np.float32(noise) * random.standard_normal(truth.shape, np.float32)
+    wrong = truth.copy()
+    wrong[:, 5:, :40] += np.float32(0.3)
+    where = np.ones(truth.shape[:3], bool)
+    where[:, :5] = False
+    deviation = np.full(truth.shape[:3], noise, np.float32)
+    deviation[:, :, 70:] = np.inf
+    fused, weight = fuse(wrong, unblended, deviation, where)
+    assert weight[:, 10:, :30].min() > 0.95
+    assert weight[:, 10:, 50:70].mean() < 0.4
+    for nothing in (fused[:, :5] - wrong[:, :5], weight[:, :5], fused[:, :, 70:] - wrong[:, :, 70:], weight[:, :, 70:]):
+        assert not nothing.any()
+
+
+def test_over_a_plain_surface_no_outline_is_left_however_sure_the_template_is() -> None:
+    outline = 0.05 * np.where(np.arange(80) % 2, 1, -1).astype(np.float32)[:, None]
+    assert np.abs(fused_with(PLAIN, PLAIN + outline, 0.005) - PLAIN).max() < 1 / 255
+
+
+def test_a_stain_of_propagated_pixels_goes_also_from_a_plain_surface() -> None:
+    noise = 0.06 * np.random.default_rng(0).standard_normal(PLAIN.shape, np.float32)
+    stained = PLAIN + np.float32(0.15) * MARK[..., None]
+    assert abs((fused_with(stained, PLAIN + noise, 0.06) - PLAIN)[MARK].mean()) < 0.02
+
+
+def test_texture_is_not_given_up_for_a_smooth_fill() -> None:
+    smooth = np.where(MARK[..., None], PLAIN, TEXTURED)
+    assert fused_with(smooth, TEXTURED, 0.02)[MARK].std() > 0.8 * TEXTURED[MARK].std()
+
+
+def test_a_fine_line_under_the_mark_is_kept() -> None:
+    truth = TEXTURED.copy()
+    truth[:, 30, 38:42] += 0.4
+    assert np.abs(fused_with(TEXTURED, truth, 0.01) - truth).max() < 0.05

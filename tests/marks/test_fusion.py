@@ -50,3 +50,9 @@ def test_a_fine_line_under_the_mark_is_kept() -> None:
     truth = TEXTURED.copy()
     truth[:, 30, 38:42] += 0.4
     assert np.abs(fused_with(TEXTURED, truth, 0.01) - truth).max() < 0.05
+
+
+def test_a_thing_that_the_mark_hides_whole_is_kept_on_a_plain_surface() -> None:
+    truth = PLAIN.copy()
+    truth[:, 22:28, 30:50] = (0.9, 0.5, 0.1)
+    assert np.abs(fused_with(PLAIN, truth, 0.01) - truth)[:, 23:27, 32:48].max() < 0.1

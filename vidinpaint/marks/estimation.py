@@ -5,9 +5,9 @@ from dataclasses import dataclass
 import numpy as np
 
 from vidinpaint.marks.fusion import fuse
-from vidinpaint.marks.matte import Matte, mean_matte
+from vidinpaint.marks.large_marks import matte_of_any_size
+from vidinpaint.marks.matte import Matte
 from vidinpaint.marks.prediction import predict
-from vidinpaint.marks.statistics import statistics
 from vidinpaint.marks.template import Means, Template
 from vidinpaint.marks.variety import variety
 from vidinpaint.numerics.morphology import bounding_box, dilate
@@ -49,10 +49,10 @@ def estimate(frames: np.ndarray, mask: np.ndarray) -> Estimate:
     if box is None or mask.all():
         return nothing(mask.shape)
     distinct, still = variety(frames, mask)
-    seen, allowed = statistics(frames[distinct]), np.zeros_like(mask)
+    frames, allowed = frames[distinct], np.zeros_like(mask)
     allowed[box.expanded(_ROOM, _ROOM, *mask.shape[::-1]).slices] = True
-    matte = mean_matte(seen, allowed)
-    mean, marked = seen[..., :3], matte.marked & mask
+    matte = matte_of_any_size(frames, allowed)
+    mean, marked = frames.mean(0), matte.marked & mask
     effect = (mean - matte.background)[marked]
     change = float(np.abs(effect).mean()) if marked.any() else 0.0
     if change < _SEEN:

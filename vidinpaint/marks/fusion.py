@@ -8,15 +8,15 @@ The fine detail is averaged apart from the rest: un-blended pixels have noise, b
 the others are often a little too dark or too red as a whole. So are brightness and colour.
 
 Real marks shimmer, turn and ring, so that a template errs by more than it knows. Where the picture around is plain,
-inpainting cannot be far off, and the eye sees the faintest trace: there the difference is held against the template. Where it
-has texture and the inpainted pixels have none, it is held against these.
+inpainting cannot be far off, and the eye sees the faintest trace: there the difference is held against the template.
+Where it has texture and the inpainted pixels have none, it is held against these.
 """
 
 import cv2
 import numpy as np
 
-from vidinpaint.numerics.channels import per_channel
-from vidinpaint.numerics.morphology import bounding_box
+from vidinpaint.numerics.channels import channel_mean, per_channel
+from vidinpaint.numerics.morphology import bounding_box, distance_outside
 from vidinpaint.numerics.threads import frame_by_frame
 
 SIDE = 11  # pixels per side of the neighbourhood: some 300 values with their channels, and still within one texture
@@ -27,6 +27,8 @@ FLOOR = (1.5 / 255) ** 2  # variance of the best propagated pixels: the noise of
 AROUND = 21  # pixels per side of the neighbourhood whose texture is measured
 MOST = 6.0  # times the variance of that texture: inpainted pixels hardly err by more
 FOREIGN = 2.0  # times the square of their difference from the mean beside them, which adds to that
+SHALLOW, DEEPER = 8, 0.01  # pixels into a mark for which that holds, and the deviation that each further one adds
+TRACE = 0.06  # that a template leaves at most: what differs by more is a thing that the mark has hidden whole
 LEAST = 0.5  # of the texture that they lack: they err by that at least
 PLAIN = np.float32(10 / 255) ** 2  # of that bound: what compression alone makes of it, where there is no detail
 _FAR = np.float32(0.01)  # weight of texture that is up to three times as far away
@@ -63,13 +65,15 @@ def _weighted(
     """By how much the inpainted pixels err, and the weight of the un-blended ones; of one frame (1, h, w, ...)."""
     inside = per_channel(known[0].astype(np.float32))
     least, most = _error_bounds(cv2.transform(pixels[0], _OPPONENT), 1 - inside)
+    most += per_channel((DEEPER * np.clip(distance_outside(known[0]) - SHALLOW, 0, 1 / DEEPER)) ** 2)
     difference = cv2.transform(pixels[0] - unblended[0], _OPPONENT) * inside
     variance = per_channel(np.where(known[0], deviation[0], np.float32(0)) ** 2)
     few, many = (np.maximum(_sum(inside, side), 1) for side in (COARSE, SIDE))
 
     def weight_of(difference: np.ndarray, variance: np.ndarray, most: np.ndarray) -> np.ndarray:
         excess = np.maximum(_sum(difference**2 - SHOWN * variance, SIDE) / many, least)
-        return np.asarray(inside * excess / (excess + variance) * np.clip(most / excess, 0, 1) ** 2)
+        real = np.maximum(np.clip(most / excess, 0, 1) ** 2, per_channel(1 - TRACE**2 / channel_mean(excess)))
+        return np.asarray(inside * real * excess / (excess + variance))
 
     coarse = _sum(difference, COARSE) * inside / few
     detail = difference - coarse

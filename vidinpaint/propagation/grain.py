@@ -25,6 +25,7 @@ MAX_RATIO = 1.5  # to that quantile: correlations are measured in places with le
 PAIRS = 8  # pairs of frames on which noise is measured, at most
 MIN_PLACES = 64  # with fewer, noise is not measured
 MAX_MOTION = 0.2  # mean pixels per frame of a resting place
+MIN_RESTING = 0.1  # of the pixels around: fewer are errors of the flow, and their motion would be taken for noise
 MIN_NOISE = 0.4 / 255  # standard deviation; less is rounding, and is ignored
 
 
@@ -89,7 +90,8 @@ def measure_noise(pixels: np.ndarray, inpainted: np.ndarray, flow: FlowPair | No
         hidden = inpainted[pair] | inpainted[pair + 1]
         ring = dilate(hidden, RING, "square") & ~hidden
         if flow is not None and not flow.static[pair]:
-            ring &= _resting(flow, pair, ring.shape)
+            resting = ring & _resting(flow, pair, ring.shape)
+            ring = resting & (resting.sum() >= MIN_RESTING * ring.sum())
         if not ring.any():
             continue
         rows, columns = _bounds(ring)

@@ -62,9 +62,8 @@ class EstimateMarks(Settings):
         info, known = reader.info, None
         if self.template:
             known = read_template(Path(self.template)).template.turned(info.turn.inverse())
-        regions = [
-            (region, _found_as(region, info, detections)) for region in still_regions(given_masks, self.shortest)
-        ]
+        shortest = min(self.shortest, len(given_masks))
+        regions = [(region, _found_as(region, info, detections)) for region in still_regions(given_masks, shortest)]
         regions = [(region, kinds) for region, kinds in regions if kinds != {"text"}]
         progress.begin("estimate marks", len(regions), "mark")
         placed = []

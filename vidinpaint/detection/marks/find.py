@@ -57,14 +57,14 @@ def find_marks(footage: Footage, find_lines: FindLines) -> list[Detection]:
 
     find_lines  finds the lines of text in a picture, by which marks tell themselves where nothing moves
     """
-    if len(footage) < MIN_FRAMES:
-        return []
     found = _steady_marks(footage, find_lines) or recognised_marks(footage)
     return [with_missed_parts(footage, mark) for mark in found]
 
 
 def _steady_marks(footage: Footage, find_lines: FindLines) -> list[Detection]:
     """The marks that stay while the picture changes, or that can be read."""
+    if len(footage) < MIN_FRAMES:
+        return []
     samples = take_samples(footage)
     blocks = BlockStatistics(samples)
     border = frame_border(samples.grey)

@@ -1,0 +1,39 @@
+import cv2
+import numpy as np
+import pytest
+
+from tests.marks.scene import blended
+from tests.scenes import pan, psnr
+from vidinpaint.marks.estimation import estimate
+from vidinpaint.marks.template import Template
+from vidinpaint.marks.unblending import unblend
+
+H, W = 201, 303  # no multiples of a factor
+BOX, PLATE = np.zeros((2, H, W), bool)
+BOX[24:-24, 24:-24], PLATE[33:-32, 35:-30] = True, True
+TRUTH = pan(16, H, W, 9.0, 4.0)
+
+
+def restored(colour: np.ndarray) -> np.ndarray:
+    alpha = np.float32(0.45) * PLATE
+    frames = blended(TRUTH, Template(alpha, colour, 0 * alpha))
+    return unblend(frames, estimate(frames, BOX).template, subsampled=False)[0]
+
+
+@pytest.mark.parametrize("colour", [(1, 1, 1), (0, 0, 0), (0.1, 0.2, 0.8)])
+def test_a_plate_is_un_blended_to_its_middle(colour: tuple[float, float, float]) -> None:
+    assert psnr(restored(np.full((H, W, 3), colour, np.float32)), TRUTH, np.tile(PLATE, (16, 1, 1))) > 32
+
+
+def test_letters_on_a_plate_go_with_it() -> None:
+    letters = cv2.putText(np.zeros((H, W, 3), np.uint8), "TV 4", (70, 125), (255,) * 3, cv2.FontFace("sans"), 70, 700)[
+        1
+    ]
+    assert psnr(restored(letters / np.float32(255)), TRUTH, np.tile(letters[..., 0] > 0, (16, 1, 1))) > 22
+
+
+def test_so_do_small_ones() -> None:
+    letters = cv2.putText(np.zeros((H, W, 3), np.uint8), "TV 4", (70, 125), (255,) * 3, cv2.FontFace("sans"), 24, 700)[
+        1
+    ]
+    assert psnr(restored(letters / np.float32(255)), TRUTH, np.tile(letters[..., 0] > 0, (16, 1, 1))) > 20

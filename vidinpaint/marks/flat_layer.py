@@ -1,0 +1,67 @@
+"""`as_flat_layer`: a broad mark of one colour and opacity, such as a band, measured across its edge.
+
+Far from the edge, nothing tells it from the picture, and the network guesses. But pixels on both sides of the edge show
+about the same background B, so that those inside are (1 - a) B + a C: a line, whose slope is the ratio of deviations.
+"""
+
+import cv2
+import numpy as np
+
+from vidinpaint.marks.matte import Matte
+from vidinpaint.marks.prediction import predict
+from vidinpaint.marks.statistics import LUMA
+from vidinpaint.numerics.morphology import dilate
+
+BROAD = 14  # pixels from the edge, of the innermost ones at least
+FRAMES = 12  # that are measured, at most
+LEAST_CORRELATION = 0.8  # between the two sides
+OTHER_COLOUR, MOST_OTHER = 0.4, 0.03  # difference in luma, and the share of such pixels: letters on a plate, or a rim
+DEVIATION, EDGE_DEVIATION = np.float32(0.01), np.float32(0.04)
+
+
+def as_flat_layer(matte: Matte, frames: np.ndarray, blur: int) -> Matte | None:
+    """The same mark with one colour and opacity; None if it is narrow, or has more.
+
+    frames  float32 (T, h, w, 3), RGB in [0, 1]
+    blur    pixels by which the edges of the matte may be off
+    """
+    if not matte.marked.any():
+        return None
+    shape = matte.alpha > 0.4 * np.median(matte.alpha[matte.marked])
+    if dilate(~shape, BROAD).all():
+        return None
+    inside, outside = ~dilate(~shape, blur // 2 + 1), ~dilate(shape, blur // 2 + 1)
+    grey = matte.colour[inside] @ LUMA
+    line = _line(frames[:: -(-len(frames) // FRAMES)], inside, outside, blur + 2)
+    if line is None or np.mean(np.abs(grey - np.median(grey)) > OTHER_COLOUR) > MOST_OTHER:
+        return None
+    (opacity, colour), mean, edge = line, frames.mean(0), ~inside & ~outside
+    unblended = np.where(inside[..., None], np.clip((mean - opacity * colour) / (1 - opacity), 0, 1), mean)
+    background = predict(unblended[None], edge)[0]
+    contrast = colour - background
+    measured = np.clip(((mean - background) * contrast).sum(-1) / ((contrast**2).sum(-1) + 1e-3), 0, opacity)
+    alpha, deviation = np.where(edge, measured, opacity * inside), np.where(edge, EDGE_DEVIATION, DEVIATION)
+    return Matte((~outside).astype(np.float32), alpha, colour + 0 * mean, background, deviation, deviation)
+
+
+def _line(
+    frames: np.ndarray, inside: np.ndarray, outside: np.ndarray, reach: int
+) -> tuple[np.float32, np.ndarray] | None:
+    """Opacity and colour (3,) by both sides, within some pixels of the edge; None if they differ in more."""
+    between, size = dilate(inside, reach) & dilate(outside, reach), (2 * reach + 1,) * 2
+    if not between.any():
+        return None
+
+    def means(side: np.ndarray) -> np.ndarray:
+        share = cv2.blur(side.astype(np.float32), size)[between, None]
+        return np.concatenate([cv2.blur(frame * side[..., None], size)[between] / share for frame in frames])
+
+    marked, clean = means(inside), means(outside)
+    for _ in range(3):  # without the places where the picture has an edge, too
+        one, other = marked - marked.mean(0), clean - clean.mean(0)
+        slope = one.std() / (other.std() + 1e-6)
+        errors = np.abs(one - slope * other).max(1)
+        marked, clean = (side[errors <= 2.5 * np.median(errors)] for side in (marked, clean))
+    if not 0.1 < slope < 0.95 or np.mean(one * other) < LEAST_CORRELATION * one.std() * other.std():
+        return None
+    return 1 - slope, (marked.mean(0) - slope * clean.mean(0)) / (1 - slope)

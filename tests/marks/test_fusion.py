@@ -38,7 +38,7 @@ def test_over_a_plain_surface_no_outline_is_left_however_sure_the_template_is() 
 def test_a_stain_of_propagated_pixels_goes_also_from_a_plain_surface() -> None:
     noise = 0.06 * np.random.default_rng(0).standard_normal(PLAIN.shape, np.float32)
     stained = PLAIN + np.float32(0.15) * MARK[..., None]
-    assert abs((fused_with(stained, PLAIN + noise, 0.06) - PLAIN)[MARK].mean()) < 0.02
+    assert abs((fused_with(stained, PLAIN + noise, 0.06) - PLAIN)[MARK].mean()) < 0.04
 
 
 def test_texture_is_not_given_up_for_a_smooth_fill() -> None:

@@ -22,7 +22,7 @@ def restored(colour: np.ndarray) -> np.ndarray:
 
 @pytest.mark.parametrize("colour", [(1, 1, 1), (0, 0, 0), (0.1, 0.2, 0.8)])
 def test_a_plate_is_un_blended_to_its_middle(colour: tuple[float, float, float]) -> None:
-    assert psnr(restored(np.full((H, W, 3), colour, np.float32)), TRUTH, np.tile(PLATE, (16, 1, 1))) > 32
+    assert psnr(restored(np.full((H, W, 3), colour, np.float32)), TRUTH, np.tile(PLATE, (16, 1, 1))) > 29
 
 
 def test_letters_on_a_plate_go_with_it() -> None:

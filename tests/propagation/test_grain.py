@@ -107,3 +107,6 @@ def test_a_moving_camera_has_no_noise_to_measure() -> None:
     still, moving = (add_grain(given, 0, (0, 0), 1, 0, flow(speed)) for speed in (0, 3))
     assert np.array_equal(still.pixels, add_grain(given, 0, (0, 0), 1, 0).pixels)
     assert moving is given
+    mostly = flow(3)
+    mostly.forward[:, :24, 40:70] = 0  # an error of the flow
+    assert add_grain(given, 0, (0, 0), 1, 0, mostly) is given

@@ -14,7 +14,7 @@ from vidinpaint.numerics.morphology import dilate
 
 BROAD = 14  # pixels from the edge, of the innermost ones at least
 FRAMES = 12  # that are measured, at most
-LEAST_CORRELATION = 0.8  # between the two sides
+LEAST_CORRELATION = 0.5  # between the two sides
 OTHER_COLOUR, MOST_OTHER = 0.4, 0.03  # difference in luma, and the share of such pixels: letters on a plate, or a rim
 DEVIATION, EDGE_DEVIATION = np.float32(0.01), np.float32(0.04)
 

@@ -25,10 +25,9 @@ ALIKE = 2.5  # pixels over which the errors of un-blended pixels are alike
 SHOWN = 0.3  # part of their variance that shows in the difference: both estimates lack what compression has taken
 FLOOR = (1.5 / 255) ** 2  # variance of the best propagated pixels: the noise of the frame that they come from
 AROUND = 21  # pixels per side of the neighbourhood whose texture is measured
-MOST = 6.0  # times the variance of that texture: inpainted pixels hardly err by more
-FOREIGN = 2.0  # times the square of their difference from the mean beside them, which adds to that
+MOST = 8.0  # times the variance of that texture: inpainted pixels hardly err by more
 SHALLOW, DEEPER = 8, 0.01  # pixels into a mark for which that holds, and the deviation that each further one adds
-TRACE = 0.06  # that a template leaves at most: what differs by more is a thing that the mark has hidden whole
+TRACE = 0.07  # that a template leaves at most: what differs by more is a thing that the mark has hidden whole
 LEAST = 0.5  # of the texture that they lack: they err by that at least
 PLAIN = np.float32(10 / 255) ** 2  # of that bound: what compression alone makes of it, where there is no detail
 _FAR = np.float32(0.01)  # weight of texture that is up to three times as far away
@@ -85,13 +84,10 @@ def _weighted(
 def _error_bounds(picture: np.ndarray, beside: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
     """The variance of an inpainted picture at least and at most, by its texture where `beside` is 1. All (h, w, 3)."""
     squares = (picture - cv2.blur(picture, (SIDE, SIDE))) ** 2
-    count, total, colour = (
-        _sum(one, AROUND) + _FAR * _sum(one, 3 * AROUND) for one in (beside, squares * beside, picture * beside)
-    )
-    texture, usual = total / np.maximum(count, _FAR), colour / np.maximum(count, _FAR)
+    count, total = (_sum(one, AROUND) + _FAR * _sum(one, 3 * AROUND) for one in (beside, squares * beside))
+    texture = total / np.maximum(count, _FAR)
     lacking = np.maximum(texture - cv2.blur(squares, (SIDE, SIDE)), 0)
-    foreign = cv2.blur((picture - usual) ** 2, (SIDE, SIDE))  # such as what was propagated from a wrong place
-    return FLOOR + LEAST * lacking, MOST * texture + FOREIGN * foreign
+    return FLOOR + LEAST * lacking, MOST * texture
 
 
 def _sum(values: np.ndarray, side: int) -> np.ndarray:

@@ -37,8 +37,8 @@ def average_along_motion(pixels: np.ndarray, deviation: np.ndarray) -> None:
     region = (slice(None), *box.expanded(MARGIN, MARGIN, *deviation.shape[:0:-1]).slices)
     frames, where, variance = pixels[region], unblended[region], np.clip(deviation[region] ** 2, BEST, UNKNOWN)
     flow = Dis(sparse=True).estimate(frames, np.ones(len(frames) - 1, bool))
-    change, _ = _changes(frames, variance, *flow)
-    corrected = pixels_where(where, frames + change.mean(0), frames)  # what lasts is the error of the template
+    lasting = _changes(frames, variance, *flow)[0].mean(0)  # the error of the template
+    corrected = pixels_where(where, frames + lasting, frames)
     change, left = _changes(corrected, variance, *flow)
     frames[:] = pixels_where(where, np.clip(corrected + change, 0, 1), frames)
     np.copyto(deviation[region], (left * variance) ** 0.25, where=where)  # in between: errors are not independent
@@ -62,10 +62,10 @@ def _predicted(frames: np.ndarray, variance: np.ndarray, flow: np.ndarray) -> tu
     flow  float32 (T - 1, h, w, 2): from each frame but the first to the one before
     """
     differences, weights = np.zeros_like(frames), np.zeros_like(variance)
-    grid = np.dstack(np.indices(variance.shape[1:], np.float32)[::-1])
+    rows, columns = np.indices(variance.shape[1:], np.float32)
     picture, doubt = frames[0], variance[0]
     for t, motion in enumerate(flow, 1):
-        x, y = cv2.split(grid + motion)
+        x, y = columns + motion[..., 0], rows + motion[..., 1]
         difference = cv2.remap(picture, x, y, cv2.INTER_CUBIC, borderMode=cv2.BORDER_REPLICATE) - frames[t]
         doubt = cv2.remap(doubt, x, y, cv2.INTER_LINEAR, borderValue=float(UNKNOWN))
         weights[t] = 1 / (doubt + STEP + _unexplained(difference, doubt + variance[t]))

@@ -35,7 +35,7 @@ MAX_OUTLINE_STILL = 2.0
 """The same of templates of a still scene, whose own edges stay under the mark: eleven imposed marks had .4 to 1.8."""
 MAX_BESIDE, MAX_BESIDE_STILL = 1.6, 2.5
 """Most of `edges_beside`: 48 marks had up to 1.4; of a still scene, sharp edges may be in the box by chance."""
-MAX_OPAQUE = 0.2
+MAX_OPAQUE = 0.03
 """Of a mark: if more is opaque, so are its coloured and its dark parts, which only look as if they were not."""
 CERTAIN = 0.75
 """Confidence from which on all of a mark was found: six opaque ones had .79 to .93, the outline of a score box .58."""

@@ -10,14 +10,14 @@ from vidinpaint.detection.detection import Detection, draw, trimmed
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.marks.recognised import recognised_marks, with_missed_parts
 
-CORNER, ELSEWHERE = [(24, 22)], [(WIDTH // 3, 2 * HEIGHT // 3)]
-MIDDLE = [(WIDTH // 2 + step, HEIGHT // 2) for step in (-29, 0, 29)]
+CORNER, ELSEWHERE = [(24, 19)], [(WIDTH // 3, 2 * HEIGHT // 3)]
+MIDDLE = [(WIDTH // 2 + step, HEIGHT // 2) for step in (-24, 0, 24)]
 
 
 def rings(centres: list[tuple[int, int]]) -> np.ndarray:
     large = np.zeros((4 * HEIGHT, 4 * WIDTH), np.float32)
     for x, y in centres:
-        cv2.circle(large, (4 * x, 4 * y), 40, 1, 20)
+        cv2.circle(large, (4 * x, 4 * y), 30, 1, 16)
     return cv2.resize(large, (WIDTH, HEIGHT), interpolation=cv2.INTER_AREA)
 
 

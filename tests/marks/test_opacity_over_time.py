@@ -91,3 +91,8 @@ def test_frames_far_away_tell_nothing():
     factors = np.array([0.0, 1.0])
     steady, _ = steadied(np.array([0, 50]), factors, np.array([0.1, 0.1]))
     assert steady.tolist() == factors.tolist()
+
+
+def test_a_mark_that_blinks_does_not_fade():
+    factors = np.repeat([0.0, 1.0, 0.0], 5)
+    np.testing.assert_allclose(steadied(np.arange(15), factors, np.full(15, 0.1))[0], factors, atol=1e-6)

@@ -15,6 +15,7 @@ from vidinpaint.marks.template import Means, Template
 
 T, H, W = 24, 96, 160
 MARK = Box(70, 50, 64, 30)
+BOX = f"{MARK.x},{MARK.y},{MARK.width},{MARK.height}"
 
 
 def _alpha(opacity: float) -> np.ndarray:
@@ -36,8 +37,7 @@ def frames() -> np.ndarray:
 def test_a_half_transparent_mark_in_a_rough_box_is_un_blended(frames: np.ndarray) -> None:
     alpha = _alpha(0.5)
     marked = _marked(frames, alpha)
-    box = f"{MARK.x},{MARK.y},{MARK.width},{MARK.height}"
-    clean = vidinpaint.inpaint(marked, box, pipeline="watermark_removal")
+    clean = vidinpaint.inpaint(marked, BOX, pipeline="watermark_removal")
     where = np.broadcast_to(alpha > 0.02, marked.shape[:3])
     assert psnr(clean / 255, frames, where) > 34
     outside = np.ones((H, W), bool)
@@ -54,8 +54,7 @@ def test_over_a_smooth_wall_that_stands_still_no_noise_of_the_mark_is_left() -> 
     wall = np.broadcast_to(picture, (T, H, W, 3))
     alpha, noise = _alpha(0.75), random.normal(0, 1.5, wall.shape)
     marked = np.clip(np.rint(_marked(wall, alpha) + noise), 0, 255).astype(np.uint8)
-    box = f"{MARK.x},{MARK.y},{MARK.width},{MARK.height}"
-    clean = vidinpaint.inpaint(marked, box, pipeline="watermark_removal")
+    clean = vidinpaint.inpaint(marked, BOX, pipeline="watermark_removal")
     assert psnr(clean / 255, wall, np.broadcast_to(alpha > 0.02, clean.shape[:3])) > 40
 
 
@@ -64,8 +63,7 @@ def test_of_a_mark_that_no_template_fits_only_the_pixels_are_inpainted(frames: n
     alpha = _alpha(1.0)[..., None]
     halves = np.where(np.arange(H)[:, None, None] < MARK.y + 15, (0.9, 0.1, 0.1), (0.1, 0.1, 0.9)).astype(np.float32)
     marked = np.rint(255 * ((1 - alpha) * frames + alpha * halves)).astype(np.uint8)
-    box = f"{MARK.x},{MARK.y},{MARK.width},{MARK.height}"
-    clean = vidinpaint.inpaint(marked, box, pipeline="watermark_removal")
+    clean = vidinpaint.inpaint(marked, BOX, pipeline="watermark_removal")
     assert psnr(clean / 255, frames, np.broadcast_to(alpha[..., 0] > 0.02, marked.shape[:3])) > 26
     assert (clean == marked).all((0, 3))[MARK.slices].mean() > 0.1
 
@@ -98,6 +96,11 @@ def test_a_mark_that_changes_its_shape_leaves_no_outline() -> None:
     alpha = np.zeros((T, H, W), np.float32)
     for t in range(T):
         cv2.circle(alpha[t], (100, 65), 9 + t % 3, 0.7, -1)
-    box = f"{MARK.x},{MARK.y},{MARK.width},{MARK.height}"
-    clean = vidinpaint.inpaint(_marked(wall, alpha), box, pipeline="watermark_removal")
+    clean = vidinpaint.inpaint(_marked(wall, alpha), BOX, pipeline="watermark_removal")
     assert np.abs(clean / 255 - wall).max() < 0.15  # of .4
+
+
+def test_a_mark_that_is_in_its_box_for_a_moment_goes(frames: np.ndarray) -> None:
+    alpha = _alpha(0.6) * (np.arange(T) >= T - 4)[:, None, None]
+    clean = vidinpaint.inpaint(_marked(frames, alpha), BOX, pipeline="watermark_removal")
+    assert psnr(clean / 255, frames, alpha > 0.02) > 26

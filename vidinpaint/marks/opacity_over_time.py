@@ -85,11 +85,13 @@ def steadied(frames: np.ndarray, factors: np.ndarray, deviations: np.ndarray) ->
     """The factors of some frames, given by their numbers, and their deviations, helped by those of frames nearby.
 
     The mean weighted by inverse variances, to which fades add with the time between: a frame that tells little, as one
-    with a white mark over white, takes over what its neighbours tell.
+    with a white mark over white, takes over what its neighbours tell. Frames that surely differ, as where a mark
+    blinks, say nothing of each other.
     """
     apart = np.abs(frames[:, None] - frames[None])
     weights = 1 / (deviations[None] ** 2 + (_FADE * apart) ** 2)
-    weights[apart > _NEAR] = 0
+    jumps = np.abs(factors[:, None] - factors[None]) > _SURE * np.hypot(deviations[:, None], deviations[None])
+    weights[(apart > _NEAR) | jumps] = 0
     total = weights.sum(axis=1)
     return (weights @ factors) / total, np.sqrt(1 / total)
 

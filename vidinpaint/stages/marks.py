@@ -12,6 +12,7 @@ from vidinpaint.core.settings import Settings, setting
 from vidinpaint.detection.detection import Detections
 from vidinpaint.marks.animation import is_animated
 from vidinpaint.marks.estimated_mark import EstimatedMark, estimate_mark
+from vidinpaint.marks.estimation import estimate
 from vidinpaint.marks.known_mark import place_mark
 from vidinpaint.marks.placed import Marks, PlacedMark
 from vidinpaint.marks.remaining_outline import edges_beside, missed_parts, outline_left
@@ -42,7 +43,8 @@ CERTAIN = 0.75
 MISSED = 0.4
 """Share of `missed_parts` in a mask that was found, at most: eight right estimates had up to .15, that of the digit on
 a coloured disc .77."""
-OUTLINE_FRAMES = 12  # on which that is measured, at most
+RUNS, LIKELY = 6, 0.5  # parts of the time that are searched one by one, and the confidence of what counts in them
+OUTLINE_FRAMES = 12  # on which `outline_left` is measured, at most
 
 
 @dataclass(frozen=True)
@@ -104,8 +106,14 @@ def _estimate(frames: RegionFrames, exact: bool) -> PlacedMark | None:
         return replace(placed, still=found.estimate.still)
     support = dilate(found.support, 1) & frames.given
     if not whole or found.confidence < CERTAIN:
-        support |= differing_pixels(found.frames, frames.given)
+        support |= differing_pixels(found.frames, frames.given) | _at_any_time(found.frames, frames.given)
     return _placed(frames, found.template, support, found.opacity, 0.0) if support.any() else None
+
+
+def _at_any_time(frames: np.ndarray, box: np.ndarray) -> np.ndarray:
+    """bool (h, w): the pixels of marks that only some frames show, such as a name that is faded in once."""
+    found = (estimate(run, box) for run in np.array_split(frames, min(RUNS, len(frames))))
+    return np.asarray(np.any([one.support & (one.confidence > LIKELY) for one in found], axis=0))
 
 
 def _is_whole(found: EstimatedMark, box: np.ndarray) -> bool:

@@ -1,9 +1,9 @@
 """Trains the small network that finds the matte of a mark, and writes it in ONNX format.
 
     pip install onnx
-    python benchmarks/mark_examples.py build/marks --count 24000
+    python benchmarks/mark_examples.py build/marks --count 32000
     python benchmarks/mark_examples.py build/held_out --count 384 --held-out
-    python benchmarks/train_matte.py build/marks build/held_out [--steps 19000] [--result build/matte.onnx]
+    python benchmarks/train_matte.py build/marks build/held_out [--steps 37000] [--result build/matte.onnx]
 
 Every 1000 steps it prints, over the held-out examples, the PSNR of the mean background and the error of the opacity in
 the mark, and which part of it is found. What is written, and measured, is the average of the weights over the last
@@ -143,7 +143,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("examples", type=Path)
     parser.add_argument("held_out", type=Path)
-    parser.add_argument("--steps", type=int, default=19000)
+    parser.add_argument("--steps", type=int, default=37000)
     parser.add_argument("--result", type=Path, default=Path("build/matte.onnx"))
     options = parser.parse_args()
     torch.manual_seed(0)

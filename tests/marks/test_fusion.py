@@ -5,7 +5,7 @@ from vidinpaint.marks.fusion import fuse
 PLAIN = np.full((2, 60, 80, 3), 0.3, np.float32)
 TEXTURED = PLAIN + np.random.default_rng(1).normal(0, 0.05, PLAIN.shape).astype(np.float32)
 MARK = np.zeros(PLAIN.shape[:3], bool)
-MARK[:, 20:40, 15:65] = True
+MARK[:, 20:36, 15:65] = True
 
 
 def fused_with(inpainted: np.ndarray, unblended: np.ndarray, deviation: float) -> np.ndarray:

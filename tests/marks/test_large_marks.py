@@ -25,15 +25,8 @@ def test_a_plate_is_un_blended_to_its_middle(colour: tuple[float, float, float])
     assert psnr(restored(np.full((H, W, 3), colour, np.float32)), TRUTH, np.tile(PLATE, (16, 1, 1))) > 29
 
 
-def test_letters_on_a_plate_go_with_it() -> None:
-    letters = cv2.putText(np.zeros((H, W, 3), np.uint8), "TV 4", (70, 125), (255,) * 3, cv2.FontFace("sans"), 70, 700)[
-        1
-    ]
+@pytest.mark.parametrize("size", [24, 70])
+def test_letters_on_a_plate_go_with_it(size: int) -> None:
+    letters = np.zeros((H, W, 3), np.uint8)
+    cv2.putText(letters, "TV 4", (70, 125), (255, 255, 255), cv2.FontFace("sans"), size, 700)
     assert psnr(restored(letters / np.float32(255)), TRUTH, np.tile(letters[..., 0] > 0, (16, 1, 1))) > 22
-
-
-def test_so_do_small_ones() -> None:
-    letters = cv2.putText(np.zeros((H, W, 3), np.uint8), "TV 4", (70, 125), (255,) * 3, cv2.FontFace("sans"), 24, 700)[
-        1
-    ]
-    assert psnr(restored(letters / np.float32(255)), TRUTH, np.tile(letters[..., 0] > 0, (16, 1, 1))) > 20

@@ -92,9 +92,9 @@ def _measured(frames: np.ndarray, found: Estimate, used: np.ndarray) -> tuple[np
 
 
 def _not_faded(factors: np.ndarray) -> np.ndarray:
-    """bool (n,): the frames that show the mark as most do; all, if these are too few."""
+    """bool (n,): the frames that show the mark as most do; all, if none does."""
     full = factors > _FADED
-    return full if np.count_nonzero(full) >= _MIN_FRAMES else np.ones_like(full)
+    return full if full.any() else np.ones_like(full)
 
 
 def choose_frames(shots: tuple[tuple[int, int], ...], length: int, count: int) -> list[int]:

@@ -16,6 +16,7 @@ BROAD = 14  # pixels from the edge, of the innermost ones at least
 FRAMES = 12  # that are measured, at most
 LEAST_CORRELATION = 0.5  # between the two sides
 OTHER_COLOUR, MOST_OTHER = 0.4, 0.03  # difference in luma, and the share of such pixels: letters on a plate, or a rim
+IMPOSSIBLE = 0.1  # beyond black or white: such pixels are small letters, too
 DEVIATION, EDGE_DEVIATION = np.float32(0.01), np.float32(0.04)
 
 
@@ -31,16 +32,18 @@ def as_flat_layer(matte: Matte, frames: np.ndarray, blur: int) -> Matte | None:
     if dilate(~shape, BROAD).all():
         return None
     inside, outside = ~dilate(~shape, blur // 2 + 1), ~dilate(shape, blur // 2 + 1)
-    grey = matte.colour[inside] @ LUMA
+    grey = matte.colour @ LUMA
+    other = inside & (np.abs(grey - np.median(grey[inside])) > OTHER_COLOUR)
     line = _line(frames[:: -(-len(frames) // FRAMES)], inside, outside, blur + 2)
-    if line is None or np.mean(np.abs(grey - np.median(grey)) > OTHER_COLOUR) > MOST_OTHER:
+    if line is None or other[inside].mean() > MOST_OTHER:
         return None
     (opacity, colour), mean, edge = line, frames.mean(0), ~inside & ~outside
-    unblended = np.where(inside[..., None], np.clip((mean - opacity * colour) / (1 - opacity), 0, 1), mean)
-    background = predict(unblended[None], edge)[0]
+    unblended = np.where(inside[..., None], (mean - opacity * colour) / (1 - opacity), mean)
+    unknown = edge | dilate(other | (np.abs(unblended @ LUMA - 0.5) > 0.5 + IMPOSSIBLE), blur + 1) & inside
+    background = predict(np.clip(unblended, 0, 1)[None], unknown)[0]
     contrast = colour - background
     measured = np.clip(((mean - background) * contrast).sum(-1) / ((contrast**2).sum(-1) + 1e-3), 0, opacity)
-    alpha, deviation = np.where(edge, measured, opacity * inside), np.where(edge, EDGE_DEVIATION, DEVIATION)
+    alpha, deviation = np.where(edge, measured, opacity * inside), np.where(unknown, EDGE_DEVIATION, DEVIATION)
     return Matte((~outside).astype(np.float32), alpha, colour + 0 * mean, background, deviation, deviation)
 
 

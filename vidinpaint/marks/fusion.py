@@ -71,7 +71,7 @@ def _weighted(
 
     def weight_of(difference: np.ndarray, variance: np.ndarray, most: np.ndarray) -> np.ndarray:
         excess = np.maximum(_sum(difference**2 - SHOWN * variance, SIDE) / many, least)
-        real = np.maximum(np.clip(most / excess, 0, 1) ** 2, per_channel(1 - TRACE**2 / channel_mean(excess)))
+        real = np.maximum(np.clip(most / excess, 0, 1) ** 2, per_channel(1 - (TRACE**2 / channel_mean(excess)) ** 2))
         return np.asarray(inside * real * excess / (excess + variance))
 
     coarse = _sum(difference, COARSE) * inside / few

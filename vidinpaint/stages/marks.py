@@ -39,7 +39,7 @@ MAX_BESIDE, MAX_BESIDE_STILL = 1.6, 2.5
 MAX_OPAQUE = 0.03
 """Of a mark: if more is opaque, so are its coloured and its dark parts, which only look as if they were not."""
 CERTAIN = 0.75
-"""Confidence from which on all of a mark was found: six opaque ones had .79 to .93, the outline of a score box .58."""
+"""Confidence from which on all of a mark was found: seven opaque ones had .81 to .91, changing words up to .5."""
 MISSED = 0.4
 """Share of `missed_parts` in a mask that was found, at most: eight right estimates had up to .15, that of the digit on
 a coloured disc .77."""

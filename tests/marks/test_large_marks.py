@@ -30,3 +30,11 @@ def test_letters_on_a_plate_go_with_it(size: int) -> None:
     letters = np.zeros((H, W, 3), np.uint8)
     cv2.putText(letters, "TV 4", (70, 125), (255, 255, 255), cv2.FontFace("sans"), size, 700)
     assert psnr(restored(letters / np.float32(255)), TRUTH, np.tile(letters[..., 0] > 0, (16, 1, 1))) > 22
+
+
+def test_what_looks_like_a_plate_only_at_a_reduced_size_is_none(monkeypatch: pytest.MonkeyPatch) -> None:
+    alpha = np.float32(0.45) * (PLATE & (np.arange(W) % 4 < 2))
+    frames = blended(TRUTH, Template(alpha, np.ones((H, W, 3), np.float32), 0 * alpha))
+    monkeypatch.setattr("vidinpaint.marks.large_marks._doubt", lambda _, factor: -factor)
+    stripes = np.diff(unblend(frames, estimate(frames, BOX).template)[0] - TRUTH, axis=2)
+    assert np.abs(stripes).mean() < 0.5 * np.abs(np.diff(frames - TRUTH, axis=2)).mean()

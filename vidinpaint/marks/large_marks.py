@@ -5,7 +5,7 @@ import numpy as np
 
 from vidinpaint.marks.flat_layer import as_flat_layer
 from vidinpaint.marks.matte import POSSIBLE, Matte, find_matte, mean_matte
-from vidinpaint.marks.statistics import statistics
+from vidinpaint.marks.statistics import LUMA, statistics
 from vidinpaint.numerics.channels import channel_max
 from vidinpaint.numerics.morphology import dilate
 
@@ -13,6 +13,8 @@ SMALLEST = 1500  # pixels of a reduced box
 LARGE = 20000  # pixels of a box from which on it is also tried reduced
 STROKE = 4  # pixels from the edge: a reduced mark must have some that far inside,
 INSIDE = 0.08  # this share of it
+REMOVED = 0.6  # of `_edges_removed`, at least: broad marks had .66 to 1, hollow letters .4
+REMOVED_FLAT = 0.25  # the same of a flat layer, which rightly keeps the picture's own edges: .33 to .94, and -.24
 EDGE = 0.06  # by which the effect of a mark differs between neighbours where it has an edge
 
 
@@ -25,11 +27,21 @@ def matte_of_any_size(frames: np.ndarray, allowed: np.ndarray) -> Matte:
         for factor in (1, 2, 4, 8, 16)
         if allowed.sum() >= SMALLEST * factor**2
     }
-    factor = min(views, key=lambda factor: _doubt(find_matte(*views[factor]), factor))
+    mattes = {factor: find_matte(*view) for factor, view in views.items()}
+    factor, mean = min(mattes, key=lambda factor: _doubt(mattes[factor], factor)), frames.mean(0)
     matte = mean_matte(*views[factor])
     if factor > 1:
-        matte = _enlarged(matte, frames.mean(0), factor)
-    return as_flat_layer(matte, frames, factor) or matte
+        matte = _enlarged(matte, mean, factor)
+        if _edges_removed(matte, mattes[1], mean) < REMOVED:
+            return mean_matte(*views[1])
+    flat = as_flat_layer(matte, frames, factor)
+    return flat if flat and _edges_removed(flat, mattes[1], mean) > REMOVED_FLAT else matte
+
+
+def _edges_removed(matte: Matte, sharp: Matte, mean: np.ndarray) -> float:
+    """Which part a matte removes of the edges found at full size: thin letters, reduced, look like a plate."""
+    found, expected = (np.array(np.gradient((mean - one.background) @ LUMA)) * sharp.changed for one in (matte, sharp))
+    return float((np.sum(found * expected) + 1e-6) / (np.sum(expected**2) + 1e-6))
 
 
 def _doubt(matte: Matte, factor: int) -> float:

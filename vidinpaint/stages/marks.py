@@ -40,6 +40,8 @@ MAX_OPAQUE = 0.03
 """Of a mark: if more is opaque, so are its coloured and its dark parts, which only look as if they were not."""
 CERTAIN = 0.75
 """Confidence from which on all of a mark was found: seven opaque ones had .81 to .91, changing words up to .5."""
+DOUBTFUL = 0.3
+"""Confidence below which a template may be the trace of a mark that only a few frames show."""
 MISSED = 0.4
 """Share of `missed_parts` in a mask that was found, at most: eight right estimates had up to .15, that of the digit on
 a coloured disc .77."""
@@ -118,6 +120,8 @@ def _at_any_time(frames: np.ndarray, box: np.ndarray) -> np.ndarray:
 
 def _is_whole(found: EstimatedMark, box: np.ndarray) -> bool:
     """Whether no part of the mark is left in its rough box, such as the plate that its letters are on."""
+    if found.confidence < DOUBTFUL and _at_any_time(found.frames, box).any():
+        return False
     return edges_beside(found.frames, box, found.support) < (MAX_BESIDE_STILL if found.estimate.still else MAX_BESIDE)
 
 

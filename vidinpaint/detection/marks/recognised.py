@@ -23,6 +23,8 @@ from vidinpaint.numerics.morphology import bounding_box, dilate, parts_at
 FRAMES = 12  # that are looked at
 CERTAIN, SURE, LIKELY = 0.99, 0.9, 0.5  # probabilities
 CRISP = 0.25  # of the likely pixels of a mark are certain, at least
+CRISP_EMBLEM = 0.6  # the same of one that is not as long as a word: a piece of litter had .31, an icon .87
+LONG = 1.7  # the width of a word over its height, at least; it may be tilted
 GAP = 6  # pixels: half of the space between the parts of one mark
 SMALLEST = 120  # pixels of a mark
 MOST_OPAQUE = 0.85
@@ -46,8 +48,12 @@ def marks_in(matte: Matte) -> Iterator[np.ndarray]:
     likely = parts_at(certain, matte.changed > LIKELY)
     count, labels = cv2.connectedComponents(dilate(likely, GAP).view(np.uint8))
     for part in (likely & (labels == label) for label in range(1, count)):
-        crisp = part.sum() >= SMALLEST and certain[part].mean() > CRISP
-        if crisp and np.quantile(matte.alpha[part], 0.9) < MOST_OPAQUE and _is_placed(part):
+        box = bounding_box(part)
+        assert box is not None
+        crisp = part.sum() >= SMALLEST and certain[part].mean() > (
+            CRISP if box.width > LONG * box.height else CRISP_EMBLEM
+        )
+        if crisp and np.quantile(matte.alpha[part], 0.9) < MOST_OPAQUE and _is_placed(box, *part.shape):
             yield part
 
 
@@ -80,9 +86,7 @@ def _enlarged(mask: np.ndarray, factor: int, box: Box) -> np.ndarray:
     return dilate(np.pad(large, ((0, box.height - len(large)), (0, box.width - large.shape[1]))), 1)
 
 
-def _is_placed(part: np.ndarray) -> bool:
-    box, (height, width) = bounding_box(part), part.shape
-    assert box is not None
+def _is_placed(box: Box, height: int, width: int) -> bool:
     off = max(abs((box.x + box.width / 2) / width - 0.5), abs((box.y + box.height / 2) / height - 0.5))
     centred = off < OFF_CENTRE and box.width > NARROWEST * width
     return centred or (is_in_corner(box, height, width) and box.height < TALLEST * height)

@@ -33,8 +33,11 @@ def test_letters_on_a_plate_go_with_it(size: int) -> None:
 
 
 def test_what_looks_like_a_plate_only_at_a_reduced_size_is_none(monkeypatch: pytest.MonkeyPatch) -> None:
-    alpha = np.float32(0.45) * (PLATE & (np.arange(W) % 4 < 2))
+    page = np.zeros((H, W), np.uint8)
+    for y in range(50, 170, 17):
+        cv2.putText(page, "all rights are reserved here", (40, y), (255, 255, 255), cv2.FontFace("sans"), 17, 500)
+    alpha = np.float32(0.3 / 255) * page
     frames = blended(TRUTH, Template(alpha, np.ones((H, W, 3), np.float32), 0 * alpha))
     monkeypatch.setattr("vidinpaint.marks.large_marks._doubt", lambda _, factor: -factor)
-    stripes = np.diff(unblend(frames, estimate(frames, BOX).template)[0] - TRUTH, axis=2)
-    assert np.abs(stripes).mean() < 0.5 * np.abs(np.diff(frames - TRUTH, axis=2)).mean()
+    left = np.diff(unblend(frames, estimate(frames, BOX).template)[0] - TRUTH, axis=2)
+    assert np.abs(left).mean() < 0.35 * np.abs(np.diff(frames - TRUTH, axis=2)).mean()

@@ -4,6 +4,7 @@ import numpy as np
 import pytest
 
 from tests.marks.scene import W, blended, box, mark, moving, still
+from vidinpaint.flow.dis import Dis
 from vidinpaint.marks.estimation import estimate
 from vidinpaint.marks.portable_template import portable_template
 from vidinpaint.marks.template import Template
@@ -13,7 +14,7 @@ from vidinpaint.marks.unblending import unblend
 def estimated(true: Template) -> tuple[Template, Template]:
     frames = blended(moving(), true)
     found = estimate(frames, box())
-    return found.template, portable_template(found, frames)
+    return found.template, portable_template(found, frames, Dis().estimate)
 
 
 @pytest.mark.parametrize("rim", [False, True])

@@ -10,6 +10,7 @@ import numpy as np
 from vidinpaint.core.errors import MaskError
 from vidinpaint.core.progress import Progress
 from vidinpaint.core.window import Box
+from vidinpaint.flow.dis import Dis
 from vidinpaint.marks.estimated_mark import FRAMES, choose_frames
 from vidinpaint.marks.estimation import estimate
 from vidinpaint.marks.portable_template import portable_template
@@ -84,7 +85,7 @@ def estimate_template(
             remedy = "Add clips with the same mark in which the background moves, or remove it with a mask."
             raise MaskError("a mark whose opacity can be estimated", actual, remedy)
         info = first.reader.info
-        template, inner = portable_template(found, frames).trimmed()
+        template, inner = portable_template(found, frames, Dis().estimate).trimmed()
         stored = Box(first.box.x + inner.x, first.box.y + inner.y, inner.width, inner.height)
         template, box = template.turned(info.turn), info.turn.box(stored, info.width, info.height)
         with atomic_output(path) as temporary, output_errors(path):

@@ -8,13 +8,17 @@ Combination of Two Optimum Linear Filters", 1969). Where a prediction differs fr
 variances explain, the motion was wrong, and it counts less.
 """
 
+from collections.abc import Callable
+
 import cv2
 import numpy as np
 
-from vidinpaint.flow.dis import Dis
 from vidinpaint.numerics.channels import channel_mean, per_channel, pixels_where
 from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.numerics.threads import in_threads
+
+FindFlow = Callable[[np.ndarray, np.ndarray], tuple[np.ndarray, np.ndarray]]
+"""As `vidinpaint.flow.interface.FlowMethod.estimate`: forward and backward flow of frames, in the wanted pairs."""
 
 MARGIN = 24  # pixels around the mark that are followed into it
 BEST, UNKNOWN = np.float32(1e-5), np.float32(1)  # variances of pixels beside the mark, and of those that say nothing
@@ -24,7 +28,7 @@ SIDE = 9  # pixels per side of the neighbourhood in which a prediction is tested
 _ALIKE = np.float32(1e-4)  # variance below which pixels count the same in that test
 
 
-def average_along_motion(pixels: np.ndarray, deviation: np.ndarray) -> None:
+def average_along_motion(pixels: np.ndarray, deviation: np.ndarray, find_flow: FindFlow) -> None:
     """Improve the un-blended pixels of consecutive frames and lower their deviation, in place.
 
     pixels     float32 (T, H, W, 3) RGB in [0, 1]
@@ -36,7 +40,7 @@ def average_along_motion(pixels: np.ndarray, deviation: np.ndarray) -> None:
         return
     region = (slice(None), *box.expanded(MARGIN, MARGIN, *deviation.shape[:0:-1]).slices)
     frames, where, variance = pixels[region], unblended[region], np.clip(deviation[region] ** 2, BEST, UNKNOWN)
-    flow = Dis(sparse=True).estimate(frames, np.ones(len(frames) - 1, bool))
+    flow = find_flow(frames, np.ones(len(frames) - 1, bool))
     lasting = _changes(frames, variance, *flow)[0].mean(0)  # the error of the template
     corrected = pixels_where(where, frames + lasting, frames)
     change, left = _changes(corrected, variance, *flow)

@@ -9,7 +9,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.marks.estimation import Estimate
-from vidinpaint.marks.motion_average import average_along_motion
+from vidinpaint.marks.motion_average import FindFlow, average_along_motion
 from vidinpaint.marks.statistics import LUMA
 from vidinpaint.marks.template import Template
 from vidinpaint.marks.unblending import opaque_part, unblend
@@ -23,14 +23,14 @@ MOST_UNEVEN = 0.15  # of the opacity, in the mean of the inner pixels
 _CROSS = cv2.getStructuringElement(cv2.MORPH_CROSS, (3, 3))
 
 
-def portable_template(found: Estimate, frames: np.ndarray) -> Template:
+def portable_template(found: Estimate, frames: np.ndarray, find_flow: FindFlow) -> Template:
     """The template of a mark that was found in frames float32 (T, h, w, 3), RGB in [0, 1], in their order."""
     template = found.template
     if opaque_part(template).any():
         return template
     pixels, deviation = unblend(frames, template)
     if not found.still:
-        average_along_motion(pixels, deviation)
+        average_along_motion(pixels, deviation, find_flow)
     marked, clean = frames.mean(0), pixels.mean(0)
     plain = _plain(template, marked @ LUMA, clean @ LUMA)
     if plain is None:

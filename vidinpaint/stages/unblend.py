@@ -10,6 +10,7 @@ from vidinpaint.core.clip import Clip
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box, Window
+from vidinpaint.flow.dis import Dis
 from vidinpaint.marks.fusion import fuse
 from vidinpaint.marks.motion_average import average_along_motion
 from vidinpaint.marks.placed import Marks, PlacedMark
@@ -70,7 +71,7 @@ def _unblend_one(pixels: np.ndarray, deviation: np.ndarray, mark: PlacedMark, cr
     if mark.still:
         average_with_surroundings(pixels[region], deviation[region], template)
     else:
-        average_along_motion(pixels[region], deviation[region])
+        average_along_motion(pixels[region], deviation[region], Dis(sparse=True).estimate)
 
 
 @dataclass(frozen=True)

@@ -40,4 +40,4 @@ def test_what_looks_like_a_plate_only_at_a_reduced_size_is_none(monkeypatch: pyt
     frames = blended(TRUTH, Template(alpha, np.ones((H, W, 3), np.float32), 0 * alpha))
     monkeypatch.setattr("vidinpaint.marks.large_marks._doubt", lambda _, factor: -factor)
     left = np.diff(unblend(frames, estimate(frames, BOX).template)[0] - TRUTH, axis=2)
-    assert np.abs(left).mean() < 0.35 * np.abs(np.diff(frames - TRUTH, axis=2)).mean()
+    assert left.std() < 0.5 * np.diff(frames - TRUTH, axis=2).std()

@@ -130,7 +130,7 @@ def _fits(found: EstimatedMark) -> bool:
     if opaque_part(found.template)[found.support].mean() > MAX_OPAQUE:
         return False
     full = found.frames[found.opacity[found.chosen] == 1]
-    if not len(full) or is_animated(full, found.support):
+    if not len(full) or is_animated(full, found.support, found.confidence < CERTAIN):
         return False
     some = slice(None, None, -(-len(found.chosen) // OUTLINE_FRAMES))
     opacity = found.opacity[found.chosen[some]]

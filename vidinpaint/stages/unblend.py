@@ -91,8 +91,9 @@ class CropUnknown(Settings):
     phase: ClassVar[Phase] = "compute"
 
     def __call__(self, unblended: Unblended) -> np.ndarray:
-        most = np.inf if unblended.still else self.noise / 255
-        uncertain = (unblended.deviation >= most).any()
+        if unblended.still:
+            return np.asarray(np.isinf(unblended.deviation))
+        uncertain = (unblended.deviation >= self.noise / 255).any()
         return (unblended.deviation > 0) & uncertain
 
 

@@ -26,7 +26,7 @@ class Estimate:
     template    h x w pixels: alpha 0 outside the support
     support     bool (h, w): the pixels that the mark changes, with the edges that scaling and compression have widened;
                 empty if no mark was found
-    confidence  0 to 1: the part of what the mark changes that is known, 1 less the deviation over the change
+    confidence  0 to 1: what the mark changes, over the sum of that and its standard deviation
     still       whether nothing moves behind it. Default: False
     """
 

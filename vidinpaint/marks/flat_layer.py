@@ -1,4 +1,4 @@
-"""`as_flat_layer`: a broad mark of one colour and opacity, such as a band, measured across its edge.
+"""`as_flat_layer`: a broad mark of one colour and opacity, such as a plate, measured across its edge.
 
 Far from the edge, nothing tells it from the picture, and the network guesses. But pixels on both sides of the edge show
 about the same background B, so that those inside are (1 - a) B + a C: a line, whose slope is the ratio of deviations.

@@ -5,7 +5,7 @@ of propagated and synthesised ones is not. But the mean square of the difference
 holds both, and independent estimates are best averaged with weights 1 / variance.
 
 The fine detail is averaged apart from the rest: un-blended pixels have noise, but hardly err in the mean of a few, and
-the others are often a little too dark or too red as a whole. So are brightness and colour.
+the others are often a little too dark or too red as a whole. Brightness and colour are averaged apart, too.
 
 Real marks shimmer, turn and ring, so that a template errs by more than it knows. Where the picture around is plain,
 inpainting cannot be far off, and the eye sees the faintest trace: there the difference is held against the template.
@@ -28,8 +28,8 @@ AROUND = 21  # pixels per side of the neighbourhood whose texture is measured
 MOST = 8.0  # times the variance of that texture: inpainted pixels hardly err by more
 SHALLOW, DEEPER = 8, 0.01  # pixels into a mark for which that holds, and the deviation that each further one adds
 TRACE = 0.07  # that a template leaves at most: what differs by more is a thing that the mark has hidden whole
-LEAST = 0.5  # of the texture that they lack: they err by that at least
-PLAIN = np.float32(10 / 255) ** 2  # of that bound: what compression alone makes of it, where there is no detail
+LEAST = 0.5  # of the texture that inpainted pixels lack: they err by that at least
+PLAIN = np.float32(10 / 255) ** 2  # what compression alone adds to the bound of `MOST`, on a plain surface
 _FAR = np.float32(0.01)  # weight of texture that is up to three times as far away
 # brightness and two colour differences, at right angles and of length 1
 _OPPONENT = np.array([[1, 1, 1] / np.sqrt(3), [1, 0, -1] / np.sqrt(2), [1, -2, 1] / np.sqrt(6)], np.float32)

@@ -68,9 +68,8 @@ def _factor(frame: np.ndarray, template: Template, support: np.ndarray) -> tuple
         scale = _TUNING * _MAD * float(np.median(errors)) + 1e-6
         weights = np.minimum(1, scale / np.maximum(errors, 1e-6))
     sampling = np.mean(weights * errors**2) * _ALIKE / np.sum(weights * slopes**2)
-    systematic = (NOISE**2 + _TINT**2 * np.mean((change[support] - effect[support, None]) ** 2)) / np.mean(
-        effect[support] ** 2
-    )
+    tint = np.mean((change[support] - effect[support, None]) ** 2)
+    systematic = (NOISE**2 + _TINT**2 * tint) / np.mean(effect[support] ** 2)
     deviation = np.sqrt(sampling + systematic)
     return float(np.clip(factor, 0, _MOST)), float(deviation)
 

@@ -7,6 +7,8 @@ deviation by the factor 1 - alpha. Its edges are in every frame, so that they ar
 
 import numpy as np
 
+from vidinpaint.numerics.median import median
+
 LUMA = np.array([0.299, 0.587, 0.114], np.float32)
 """BT.601; the split into luma and chroma may use any weights."""
 CHANNELS = 7
@@ -20,14 +22,8 @@ def statistics(frames: np.ndarray) -> np.ndarray:
     that the median of its gradients makes, around 0.
     """
     luma = frames @ LUMA
-    lasting = _integrated(_median(np.diff(luma, axis=1)), _median(np.diff(luma, axis=2)))
+    lasting = _integrated(median(np.diff(luma, axis=1)), median(np.diff(luma, axis=2)))
     return np.dstack([frames.mean(0), luma.std(0), luma.min(0), luma.max(0), lasting]).astype(np.float32)
-
-
-def _median(values: np.ndarray) -> np.ndarray:
-    """Over the first axis; sorting so few values is several times faster than selecting from them."""
-    ordered = np.sort(values, axis=0)
-    return np.asarray((ordered[len(values) // 2] + ordered[(len(values) - 1) // 2]) / 2)
 
 
 def _integrated(down: np.ndarray, across: np.ndarray) -> np.ndarray:

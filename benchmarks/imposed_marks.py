@@ -16,6 +16,7 @@ from vidinpaint.numerics.morphology import bounding_box, dilate
 _SUPERSAMPLING = 4
 _VISIBLE = 1 / 255  # opacity that changes a pixel
 _ROUGH = 8  # pixels between a mark and the rough box around it
+_BT601 = 6  # by which FFmpeg converts RGB; without this tag, tall clips would be read as BT.709
 WHITE = (1.0, 1.0, 1.0)
 
 
@@ -58,6 +59,7 @@ def write_clip(path: Path, frames: Iterable[np.ndarray], rate: Fraction, crf: in
             if stream is None:
                 stream = container.add_stream("libx264", rate=rate, options={"crf": str(crf), "preset": preset})
                 stream.height, stream.width, stream.pix_fmt = *frame.shape[:2], "yuv420p"
+                stream.codec_context.colorspace = _BT601
             container.mux(stream.encode(av.VideoFrame.from_ndarray(frame, format="rgb24")))
         if stream is not None:
             container.mux(stream.encode(None))

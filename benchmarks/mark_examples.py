@@ -15,8 +15,9 @@ never sees.
 
 import argparse
 import tempfile
+from collections.abc import Callable
 from fractions import Fraction
-from functools import cache
+from functools import cache, partial
 from pathlib import Path
 
 import cv2
@@ -72,8 +73,8 @@ def _of_photo(random: Random, picture: np.ndarray, length: int) -> np.ndarray:
     return np.stack(frames)
 
 
-def _shot(random: Random, found: Sources, length: int) -> np.ndarray:
-    if random.random() < 0.4:
+def _shot(random: Random, found: Sources, of_clips: float, length: int) -> np.ndarray:
+    if random.random() < of_clips:
         return _of_clip(random, _clip(found.clips[random.integers(len(found.clips))]), length)
     path = found.photos[random.integers(len(found.photos))]
     return _of_photo(random, cv2.imread(str(path), cv2.IMREAD_COLOR_RGB), length)
@@ -84,17 +85,21 @@ def _clutter(frames: np.ndarray) -> float:
     return float(cv2.Laplacian(frames[::3, ..., 1].mean(0), -1, ksize=3).std())
 
 
-def background(random: Random, found: Sources, length: int) -> np.ndarray:
+def background(random: Random, found: Sources, length: int, of_clips: float = 0.4) -> np.ndarray:
     """float32 (length, HEIGHT, WIDTH, 3) in [0, 1]: one shot or several; something may pass, the light may flicker."""
-    frames = max((_shot(random, found, length) for _ in range(random.integers(1, 6))), key=_clutter)
+    shot = partial(_shot, random, found, of_clips)
+    frames = max((shot(length) for _ in range(random.integers(1, 6))), key=_clutter)
     if random.random() < 0.15:
         for cut in np.unique(random.integers(length, size=random.integers(1, 6))):
-            frames[cut:] = _shot(random, found, length - cut)
+            frames[cut:] = shot(length - cut)
     if random.random() < 0.15:
         places = np.linspace(*random.uniform(-0.3, 1.3, (2, 2)) * (WIDTH, HEIGHT), length)
         axes, angle = random.uniform(20, 140, 2).tolist(), random.uniform(0, 180)
-        for frame, thing, place in zip(frames, _shot(random, found, length), places.tolist()):
+        for frame, thing, place in zip(frames, shot(length), places.tolist()):
             cv2.copyTo(thing, cv2.ellipse(np.zeros((HEIGHT, WIDTH), np.uint8), (place, axes, angle), 1, -1), frame)
+    if random.random() < 0.15:  # a plain wall of any colour, on which the faintest trace is seen
+        soft, contrast = np.stack([cv2.blur(frame, (15, 15)) for frame in frames]), random.uniform(0, 0.7) ** 2
+        frames = contrast * soft.astype(np.float32) + (1 - contrast) * 255 * random.random(3, np.float32)
     if random.random() < 0.05:
         frames[:] = frames[..., 1:2]
     gain = random.uniform(0.75, 1.3) * (1 + random.normal(0, 0.04, (length, 1, 1, 1)) * (random.random() < 0.12))
@@ -133,8 +138,9 @@ def examples(random: Random, found: Sources) -> np.ndarray:
     return np.stack([np.dstack([statistics(one), truth]) for one, truth in zip(shown, truths)]).astype(np.float16)
 
 
-def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+def write_examples(examples: Callable[[Random, Sources], np.ndarray], usage: str) -> None:
+    """The command line."""
+    parser = argparse.ArgumentParser(description=usage, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("folder", type=Path)
     parser.add_argument("--shared", default="../shared")
     parser.add_argument("--count", type=int, default=16000)
@@ -150,4 +156,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    write_examples(examples, __doc__)

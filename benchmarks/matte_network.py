@@ -82,6 +82,9 @@ class MatteNetwork(nn.Module):
         self.matte, self.votes = nn.Conv2d(FIRST[0], 8, 1), nn.Conv2d(FIRST[-1], 2, 1)
         self.correction = nn.Conv2d(SECOND[0], 8, 1)
 
+    def hidden(self) -> tuple[nn.Module, ...]:
+        return self.first, self.second
+
     def forward(self, values: Tensor) -> Result:
         mean, deviation, darkest, brightest, lasting, allowed = values.split([3, 1, 1, 1, 1, 1], 1)
         grey, spread = _grey(mean), torch.log(deviation + CALM)

@@ -6,33 +6,26 @@
     python benchmarks/train_matte.py build/marks build/held_out [--steps 37000] [--result build/matte.onnx]
 
 Every 1000 steps it prints, over the held-out examples, the PSNR of the mean background and the error of the opacity in
-the mark, and which part of it is found. What is written, and measured, is the average of the weights over the last
-steps. A run that is started again goes on from the checkpoint beside the result. Examples may be added while it runs.
+the mark, and which part of it is found. See also `training_loop.py`.
 """
 
-import argparse
 import itertools
-from pathlib import Path
 
 import numpy as np
 import torch
 from matte_network import MatteNetwork, Result
 from torch import Tensor, nn
 from torch.nn import functional as F
-from torch.optim.swa_utils import AveragedModel, get_ema_multi_avg_fn
-from tqdm import trange
+from training_loop import Task, mean_in, train
 
 from vidinpaint.marks.statistics import CHANNELS
 from vidinpaint.numerics.morphology import bounding_box, dilate
 
 BATCH, SHAPES = 8, ((48, 96), (48, 96), (56, 112), (80, 112))
-RATE, WARM_UP, COOLING = 1e-3, 100, 0.8  # the rate falls to 0 over this part of the steps
-AVERAGED = 0.995  # part of the average that each step keeps
 CHANGED = 0.025  # opacity from which a pixel is one of the mark
 FLOOR = (2 / 255) ** 2  # squared error that is as good as none
 ANYWHERE = 0.3  # part of the examples without a box around the mark
 FILLED = 0.6  # of an example's middle rows: with more of a mark in them, nothing tells it from the background
-EVERY = 1000  # steps between two validations
 
 
 def prepared(random: np.random.Generator, example: np.ndarray, height: int, width: int) -> np.ndarray:
@@ -57,11 +50,6 @@ def batch(random: np.random.Generator, examples: list[np.ndarray], shape: tuple[
     """What the network sees (N, 8, H, W), and the truth (N, 9, H, W)."""
     parts = torch.from_numpy(np.stack([prepared(random, one, *shape) for one in examples])).permute(0, 3, 1, 2)
     return parts[:, : CHANNELS + 1].contiguous(), parts[:, CHANNELS + 1 :].contiguous()
-
-
-def mean_in(values: Tensor, where: Tensor) -> Tensor:
-    """(N,): of each example."""
-    return (values.mean(1, keepdim=True) * where).sum((1, 2, 3)) / where.sum((1, 2, 3)).clamp(min=50)
 
 
 def error(found: Result, inputs: Tensor, truth: Tensor) -> Tensor:
@@ -98,24 +86,6 @@ def validate(network: nn.Module, examples: list[np.ndarray]) -> str:
     return "{:.2f} dB, opacity {:.4f}, found {:.4f}".format(*torch.tensor(rows).mean(0))
 
 
-class Muon(torch.optim.Optimizer):
-    """Momentum that is made orthogonal (Jordan et al. 2024); PyTorch's takes no convolutions, and needs bfloat16."""
-
-    def __init__(self, parameters: list[nn.Parameter]) -> None:
-        super().__init__(parameters, {"lr": RATE})
-
-    @torch.no_grad()
-    def step(self) -> None:
-        rate = self.param_groups[0]["lr"]
-        for weights in self.param_groups[0]["params"]:
-            momentum = self.state[weights].setdefault("momentum", torch.zeros_like(weights)).lerp_(weights.grad, 0.05)
-            update = F.normalize(weights.grad.lerp(momentum, 0.95).flatten(), dim=0).view(len(weights), -1)
-            for _ in range(5):
-                gram = update @ update.T
-                update = 3.4445 * update + (2.0315 * gram @ gram - 4.775 * gram) @ update
-            weights.mul_(1 - 0.05 * rate).sub_(update.view(weights.shape), alpha=0.2 * rate * max(update.shape) ** 0.5)
-
-
 class Written(nn.Module):
     """The network with its results as `vidinpaint.marks.matte` reads them."""
 
@@ -129,52 +99,13 @@ class Written(nn.Module):
         return torch.cat([torch.sigmoid(found.changed), found.alpha, found.colour, found.background, deviations], 1)
 
 
-def write(network: nn.Module, path: Path) -> None:
-    sizes = {name: {2: "height", 3: "width"} for name in ("statistics", "matte")}
-    names = {"input_names": ["statistics"], "output_names": ["matte"], "dynamic_axes": sizes}
-    torch.onnx.export(Written(network).eval(), (torch.ones(1, CHANNELS + 1, 64, 64),), str(path), dynamo=False, **names)
-
-
-def read(folder: Path) -> list[np.ndarray]:
-    return [example for path in sorted(folder.glob("*.npy")) for example in np.asarray(np.load(path, mmap_mode="r"))]
-
-
-def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("examples", type=Path)
-    parser.add_argument("held_out", type=Path)
-    parser.add_argument("--steps", type=int, default=37000)
-    parser.add_argument("--result", type=Path, default=Path("build/matte.onnx"))
-    options = parser.parse_args()
-    torch.manual_seed(0)
-    torch.set_flush_denormal(True)
-    network = MatteNetwork().to(memory_format=torch.channels_last)
-    average = AveragedModel(network, multi_avg_fn=get_ema_multi_avg_fn(AVERAGED), use_buffers=True).eval()
-    inner = [weights for part in (network.first, network.second) for weights in part.parameters() if weights.ndim > 1]
-    others = [weights for weights in network.parameters() if all(weights is not one for one in inner)]
-    optimisers = Muon(inner), torch.optim.AdamW(others, weight_decay=0, fused=True)
-    kept, checkpoint = (network, average, *optimisers), options.result.with_suffix(".pt")
-    for part, state in zip(kept, torch.load(checkpoint, weights_only=True) if checkpoint.exists() else ()):
-        part.load_state_dict(state)
-    for step in trange(int(average.n_averaged), options.steps, unit="step"):
-        if step % EVERY == 0:
-            examples = read(options.examples)
-        random = np.random.default_rng(step)
-        drawn = (examples[random.integers(len(examples))] for _ in itertools.count())
-        chosen = list(itertools.islice(filter(shows_background, drawn), BATCH))
-        inputs, truth = batch(random, chosen, SHAPES[step % len(SHAPES)])
-        network.zero_grad()
-        error(network(inputs), inputs, truth).backward()
-        nn.utils.clip_grad_norm_(network.parameters(), 3.0)
-        for optimiser in optimisers:
-            optimiser.param_groups[0]["lr"] = RATE * min((step + 1) / WARM_UP, 1, (1 - step / options.steps) / COOLING)
-            optimiser.step()
-        average.update_parameters(network)
-        if (step + 1) % EVERY == 0:
-            torch.save([part.state_dict() for part in kept], checkpoint)
-            print(f"\nstep {step + 1}: {validate(average.module, read(options.held_out))}", flush=True)
-            write(average.module, options.result)
+def loss(network: nn.Module, examples: list[np.ndarray], step: int) -> Tensor:
+    random = np.random.default_rng(step)
+    drawn = (examples[random.integers(len(examples))] for _ in itertools.count())
+    chosen = list(itertools.islice(filter(shows_background, drawn), BATCH))
+    inputs, truth = batch(random, chosen, SHAPES[step % len(SHAPES)])
+    return error(network(inputs), inputs, truth)
 
 
 if __name__ == "__main__":
-    main()
+    train(Task("matte", 37000, 1e-3, CHANNELS + 1, MatteNetwork, loss, validate, Written), __doc__)

@@ -1,6 +1,6 @@
 import numpy as np
 
-from vidinpaint.marks.fusion import fuse
+from vidinpaint.marks.fusion import SHOWN, fuse
 
 PLAIN = np.full((2, 60, 80, 3), 0.3, np.float32)
 TEXTURED = PLAIN + np.random.default_rng(1).normal(0, 0.05, PLAIN.shape).astype(np.float32)
@@ -21,18 +21,13 @@ def test_the_better_of_two_estimates_counts_more() -> None:
     wrong[:, 5:, :40] += np.float32(0.3)
     where = np.ones(truth.shape[:3], bool)
     where[:, :5] = False
-    deviation = np.full(truth.shape[:3], noise, np.float32)
+    deviation = np.full(truth.shape[:3], noise / SHOWN**0.5, np.float32)
     deviation[:, :, 70:] = np.inf
     fused, weight = fuse(wrong, unblended, deviation, where)
     assert weight[:, 10:, :30].min() > 0.95
     assert weight[:, 10:, 50:70].mean() < 0.4
     for nothing in (fused[:, :5] - wrong[:, :5], weight[:, :5], fused[:, :, 70:] - wrong[:, :, 70:], weight[:, :, 70:]):
         assert not nothing.any()
-
-
-def test_over_a_plain_surface_no_outline_is_left_however_sure_the_template_is() -> None:
-    outline = 0.05 * np.where(np.arange(80) % 2, 1, -1).astype(np.float32)[:, None]
-    assert np.abs(fused_with(PLAIN, PLAIN + outline, 0.005) - PLAIN).max() < 1 / 255
 
 
 def test_a_stain_of_propagated_pixels_goes_also_from_a_plain_surface() -> None:

@@ -9,7 +9,7 @@ from vidinpaint.marks.statistics import statistics
 def test_tiles_give_what_the_whole_picture_gives(monkeypatch: pytest.MonkeyPatch) -> None:
     seen, allowed = np.tile(statistics(blended(moving(), mark())), (1, 3, 1)), np.tile(box(), 3)
     whole = find_matte(seen, allowed)
-    monkeypatch.setattr("vidinpaint.marks.matte.TILE", 128)
+    monkeypatch.setattr("vidinpaint.weights.tiled_network.TILE", 128)
     assert whole.alpha.max() > 0.4
     np.testing.assert_allclose(find_matte(seen, allowed).alpha, whole.alpha, atol=0.04)
 

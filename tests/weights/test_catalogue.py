@@ -32,7 +32,8 @@ def test_names_and_files_are_unique_and_methods_exist() -> None:
     methods = {
         name for kind in ("inpainters", "flow_methods", "detectors", "metrics", "mask_sources") for name in names(kind)
     }
-    assert {entry.method for entry in known} - methods == {"flow_completion", "text_reader", "glyphs", "matte", "sam2"}
+    helpers = {"flow_completion", "text_reader", "glyphs", "matte", "restoration", "sam2"}
+    assert {entry.method for entry in known} - methods == helpers
 
 
 def test_weights_are_listed_as_their_methods_declare_them() -> None:

@@ -4,18 +4,18 @@ from dataclasses import dataclass
 
 import numpy as np
 
-from vidinpaint.marks.fusion import fuse
 from vidinpaint.marks.large_marks import matte_of_any_size
-from vidinpaint.marks.matte import Matte
-from vidinpaint.marks.prediction import predict
+from vidinpaint.marks.matte import POSSIBLE, Matte
 from vidinpaint.marks.template import Means, Template
 from vidinpaint.marks.variety import variety
 from vidinpaint.numerics.morphology import bounding_box, dilate
 
 _HALO, _COLOURED_HALO = 1, 2  # pixels around a mark that compression changes; chroma has half the resolution
+_OPAQUE_HALO = 3  # the same around an opaque one, whose contrast makes specks
 _COLOURED = 0.1  # standard deviation between the channels of what a mark changes
 _SOLID = 0.88  # opacity from which on a mark is taken to be opaque; the network said .90 to .98 of such ones
 _SEEN = 2 / 255  # by which a mark changes the picture at least: a white one could be anywhere over white
+_NEAR = 16  # pixels around an opaque mark in which its doubtful parts count, such as a tiny "TM"
 _ROOM = 4  # pixels around a mask, to which its mark may reach
 
 
@@ -53,14 +53,14 @@ def estimate(frames: np.ndarray, mask: np.ndarray) -> Estimate:
     allowed[box.expanded(_ROOM, _ROOM, *mask.shape[::-1]).slices] = True
     matte = matte_of_any_size(frames, allowed)
     mean, marked = frames.mean(0), matte.marked & mask
+    marked |= mask & (matte.changed > POSSIBLE) & dilate(marked & (matte.alpha > _SOLID), _NEAR)
     effect = (mean - matte.background)[marked]
     change = float(np.abs(effect).mean()) if marked.any() else 0.0
     if change < _SEEN:
         return nothing(mask.shape)
-    support = dilate(marked, _COLOURED_HALO if np.quantile(effect.std(1), 0.9) > _COLOURED else _HALO) & mask
+    halo = _COLOURED_HALO if np.quantile(effect.std(1), 0.9) > _COLOURED else _HALO
+    support = (dilate(marked, halo) | dilate(marked & (matte.alpha > _SOLID), _OPAQUE_HALO)) & mask
     confidence = float(change / (change + matte.background_deviation[marked].mean()))
-    if still:
-        matte = matte._replace(background=_without_traces(matte.background, support))
     return Estimate(_template(matte, mean, support), support, confidence, still)
 
 
@@ -79,9 +79,3 @@ def _template(matte: Matte, mean: np.ndarray, support: np.ndarray) -> Template:
     colour = np.clip(matte.colour + unexplained * cover / (cover**2 + np.float32(0.05**2)), 0, 1)
     means = Means(mean, background, matte.background_deviation * support)
     return Template(alpha, colour, matte.alpha_deviation * support, means)
-
-
-def _without_traces(background: np.ndarray, support: np.ndarray) -> np.ndarray:
-    """The same picture, but plain where all around it is: there the eye would read what the network leaves."""
-    exact = np.zeros((1, *support.shape), np.float32)
-    return np.asarray(fuse(predict(background[None], support), background[None], exact, support[None])[0][0])

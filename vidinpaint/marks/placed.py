@@ -44,6 +44,12 @@ class PlacedMark:
         height, width = self.template.alpha.shape
         return Box(self.x, self.y, width, height)
 
+    @property
+    def opacity(self) -> float:
+        """0 to 1: that of its inner pixels, where it is strongest."""
+        alpha = self.template.alpha
+        return min(1.0, float(np.quantile(alpha[alpha >= alpha.max() / 2], 0.75) * self.strength.max()))
+
 
 @dataclass(frozen=True, eq=False)
 class Marks:

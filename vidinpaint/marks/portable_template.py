@@ -9,10 +9,11 @@ import cv2
 import numpy as np
 
 from vidinpaint.marks.estimation import Estimate
-from vidinpaint.marks.motion_average import FindFlow, average_along_motion
+from vidinpaint.marks.evidence import FindFlow
+from vidinpaint.marks.restoration import restore
 from vidinpaint.marks.statistics import LUMA
 from vidinpaint.marks.template import Template
-from vidinpaint.marks.unblending import opaque_part, unblend
+from vidinpaint.marks.unblending import OPAQUE, unblend
 
 TRACE = 0.02  # opacity below which there is no mark
 CONTRAST = 0.2  # to the background, at which a pixel's brightness tells its opacity as well as the network does
@@ -26,11 +27,9 @@ _CROSS = cv2.getStructuringElement(cv2.MORPH_CROSS, (3, 3))
 def portable_template(found: Estimate, frames: np.ndarray, find_flow: FindFlow) -> Template:
     """The template of a mark that was found in frames float32 (T, h, w, 3), RGB in [0, 1], in their order."""
     template = found.template
-    if opaque_part(template).any():
+    if template.alpha.max() >= OPAQUE:
         return template
-    pixels, deviation = unblend(frames, template)
-    if not found.still:
-        average_along_motion(pixels, deviation, find_flow)
+    pixels, _ = restore(frames, *unblend(frames, template), template, None if found.still else find_flow)
     marked, clean = frames.mean(0), pixels.mean(0)
     plain = _plain(template, marked @ LUMA, clean @ LUMA)
     if plain is None:

@@ -5,15 +5,15 @@ import numpy as np
 from vidinpaint.marks.animation import is_animated
 from vidinpaint.marks.estimated_mark import EstimatedMark
 from vidinpaint.marks.estimation import estimate
-from vidinpaint.marks.remaining_outline import edges_beside, outline_left
+from vidinpaint.marks.remaining_outline import edges_beside
 from vidinpaint.marks.segmentation import differing_pixels
-from vidinpaint.marks.unblending import opaque_part
+from vidinpaint.marks.template import Template
+from vidinpaint.marks.unblending import OPAQUE, opaque_part, unblend
 from vidinpaint.numerics.morphology import dilate
 
-MAX_OUTLINE = 1.5
-"""Most of `outline_left`: 26 marks, imposed and real, had .2 to 1.4, and an animated icon 2."""
-MAX_OUTLINE_STILL = 2.0
-"""The same of templates of a still scene, whose own edges stay under the mark: eleven imposed marks had .4 to 1.8."""
+MAX_IMPOSSIBLE = 0.03
+"""Most of `impossible_share`: seven right estimates had up to .006, one of an opaque score box .088."""
+DENSE = 0.7  # opacity from which noise alone makes un-blended pixels impossible
 MAX_BESIDE, MAX_BESIDE_STILL = 1.6, 2.5
 """Most of `edges_beside`: 48 marks had up to 1.4; of a still scene, sharp edges may be in the box by chance."""
 MAX_OPAQUE = 0.03
@@ -23,7 +23,8 @@ CERTAIN = 0.75
 DOUBTFUL = 0.3
 """Confidence below which a template may be the trace of a mark that only a few frames show."""
 RUNS, LIKELY = 6, 0.5  # parts of the time that are searched one by one, and the confidence of what counts in them
-OUTLINE_FRAMES = 12  # on which `outline_left` is measured, at most
+FAINT, MARGIN = 0.1, 2  # part of a mark's opacity from which pixels are inpainted, and how many around them
+TESTED_FRAMES = 12  # on which `impossible_share` is measured, at most
 
 
 def is_whole(found: EstimatedMark, box: np.ndarray) -> bool:
@@ -33,22 +34,36 @@ def is_whole(found: EstimatedMark, box: np.ndarray) -> bool:
     return edges_beside(found.frames, box, found.support) < (MAX_BESIDE_STILL if found.estimate.still else MAX_BESIDE)
 
 
+def is_opaque(found: EstimatedMark) -> bool:
+    """Whether more than a few specks of the mark let nothing through."""
+    return bool(dilate(found.template.alpha >= OPAQUE, MARGIN)[found.support].mean() > MAX_OPAQUE)
+
+
 def template_fits(found: EstimatedMark) -> bool:
-    """Whether un-blending by the template leaves no outline of the mark in the picture."""
+    """Whether the mark keeps its shape, hides nothing broad, and the frames agree with its template."""
     if opaque_part(found.template)[found.support].mean() > MAX_OPAQUE:
+        return False
+    if is_opaque(found) and (found.estimate.still or found.confidence < CERTAIN):
         return False
     full = found.frames[found.opacity[found.chosen] == 1]
     if not len(full) or is_animated(full, found.support, found.confidence < CERTAIN):
         return False
-    some = slice(None, None, -(-len(found.chosen) // OUTLINE_FRAMES))
-    opacity = found.opacity[found.chosen[some]]
-    most = MAX_OUTLINE_STILL if found.estimate.still else MAX_OUTLINE
-    return outline_left(found.frames[some], found.template, found.support, opacity) <= most
+    return impossible_share(full[:: -(-len(full) // TESTED_FRAMES)], found.template) <= MAX_IMPOSSIBLE
+
+
+def impossible_share(frames: np.ndarray, template: Template) -> float:
+    """Which part of a mark would be far darker than black, or brighter than white, if frames were un-blended.
+
+    frames  float32 (T, h, w, 3), RGB in [0, 1], with the mark at its full opacity
+    """
+    _, deviation = unblend(frames, template)
+    impossible = np.isinf(deviation) & (template.alpha < DENSE) & ~opaque_part(template)
+    return float(impossible.sum() / max(np.count_nonzero(deviation), 1))
 
 
 def pixels_to_inpaint(found: EstimatedMark, box: np.ndarray, whole: bool) -> np.ndarray:
     """bool (h, w), True = inpaint: a mark that no template fits, in its rough box; whole: see `is_whole`."""
-    support: np.ndarray = dilate(found.support, 1) & box
+    support: np.ndarray = dilate(found.template.alpha > FAINT * found.template.alpha.max(), MARGIN) & box
     if not whole or found.confidence < CERTAIN:
         support |= differing_pixels(found.frames, box) | _at_any_time(found.frames, box)
     return support

@@ -22,6 +22,7 @@ _LEAST = np.float32(1 - OPAQUE)
 _TRACE = 1 / 255  # alpha that changes a picture of 8 bits by a level at most
 _CHROMA_SPREAD = 1.0  # pixels: sigma of what a 2 x 2 block and its interpolation mix
 _RINGING = 2  # pixels around what is opaque, which compression has spoilt
+_BROAD = cv2.getStructuringElement(cv2.MORPH_ELLIPSE, (11, 11))  # pixels
 _IMPOSSIBLE = 0.25  # beyond [0, 1]: the picture contradicts the template
 
 
@@ -70,8 +71,9 @@ def unblend(
 
 
 def opaque_part(template: Template) -> np.ndarray:
-    """bool (h, w): the pixels of which a mark at its full opacity leaves nothing."""
-    return dilate(template.alpha >= OPAQUE, _RINGING)
+    """bool (h, w): where a mark at its full opacity hides so much that only inpainting helps; not its thin strokes."""
+    broad = cv2.morphologyEx((template.alpha >= OPAQUE).view(np.uint8), cv2.MORPH_OPEN, _BROAD)
+    return dilate(broad.view(bool), _RINGING)
 
 
 class _Blend:

@@ -53,7 +53,7 @@ def add_grain(
     flow      motion of the picture; None: all of it is taken to rest
     """
     inpainted = canvas.source != Source.ORIGINAL
-    lacks_noise = inpainted & (canvas.source != Source.UNBLENDED)  # un-blended pixels have more than others
+    lacks_noise = inpainted & (canvas.source != Source.UNBLENDED)  # un-blended pixels keep some of their own
     if strength == 0 or not lacks_noise.any():
         return canvas
     noise = measure_noise(canvas.pixels, inpainted, flow)

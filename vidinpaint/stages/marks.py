@@ -16,7 +16,7 @@ from vidinpaint.marks.placed import Marks, PlacedMark
 from vidinpaint.marks.remaining_outline import missed_parts
 from vidinpaint.marks.template import Template
 from vidinpaint.marks.template_file import read_template
-from vidinpaint.marks.template_fit import is_whole, pixels_to_inpaint, template_fits
+from vidinpaint.marks.template_fit import is_opaque, is_whole, pixels_to_inpaint, template_fits
 from vidinpaint.masks.masks import Masks
 from vidinpaint.masks.regions import Region, replaced, still_regions
 from vidinpaint.numerics.morphology import bounding_box
@@ -78,12 +78,12 @@ def _estimate(frames: RegionFrames, exact: bool) -> PlacedMark | None:
 
     With a confidence of 0 if no template fits: then only the pixels are known that it changes.
 
-    exact  whether the mask holds the mark and little else: it stays, unless a template explains all that is broad
+    exact  whether the mask holds the mark and little else: it stays, unless a half-transparent mark explains most of it
     """
     shots, length = frames.shots, len(frames.region)
     found = estimate_mark(frames.read, frames.given, shots, length)
     whole = found.box is not None and (exact or is_whole(found, frames.given))
-    fits = whole and template_fits(found)
+    fits = whole and template_fits(found) and not (exact and is_opaque(found))
     if exact and (not fits or missed_parts(frames.given, found.support).sum() > MISSED * frames.given.sum()):
         return None
     if fits:

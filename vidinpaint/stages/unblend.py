@@ -12,10 +12,9 @@ from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box, Window
 from vidinpaint.flow.dis import Dis
 from vidinpaint.marks.fusion import fuse
-from vidinpaint.marks.motion_average import average_along_motion
 from vidinpaint.marks.placed import Marks, PlacedMark
-from vidinpaint.marks.still_average import average_with_surroundings
-from vidinpaint.marks.unblending import unblend
+from vidinpaint.marks.restoration import restore
+from vidinpaint.marks.unblending import opaque_part, unblend
 from vidinpaint.numerics.channels import pixels_where
 from vidinpaint.propagation.exposure import Levels
 from vidinpaint.video.pixels.colour import rgb_from_planes
@@ -28,12 +27,12 @@ class Unblended:
     pixels     float32 (T, h, w, 3) RGB in [0, 1]
     deviation  float32 (T, h, w): standard deviation of the pixels; 0 where nothing was done, infinite where nothing is
                known of what is under the mask
-    still      whether nothing moves behind any mark, so that no frame shows what is under it. Default: False
+    opacity    0 to 1: that of the densest mark behind which something moves, so that other frames show what it hides
     """
 
     pixels: np.ndarray
     deviation: np.ndarray
-    still: bool = False
+    opacity: float
 
 
 @dataclass(frozen=True)
@@ -50,7 +49,7 @@ class Unblend:
         shown = [mark for mark in told if mark.box.overlaps(crop)]
         for mark in shown:
             _unblend_one(pixels, deviation, mark, crop, clip)
-        return Unblended(pixels, deviation, all(mark.still for mark in shown))
+        return Unblended(pixels, deviation, max((mark.opacity for mark in shown if not mark.still), default=0))
 
 
 def _unblend_one(pixels: np.ndarray, deviation: np.ndarray, mark: PlacedMark, crop: Box, clip: Clip) -> None:
@@ -66,35 +65,29 @@ def _unblend_one(pixels: np.ndarray, deviation: np.ndarray, mark: PlacedMark, cr
     template = mark.template.part(part)
     found, uncertainty = unblend(pixels[region], template, strength, subsampled=subsampled)
     masked = np.isinf(deviation[region]) & mark.given[part.slices]  # beside it may be another part of the logo
-    pixels[region] = pixels_where(masked, found, pixels[region])
-    deviation[region] = np.where(masked, uncertainty, deviation[region])
-    if mark.still:
-        average_with_surroundings(pixels[region], deviation[region], template)
-    else:
-        average_along_motion(pixels[region], deviation[region], Dis(sparse=True).estimate)
+    found, uncertainty = pixels_where(masked, found, pixels[region]), np.where(masked, uncertainty, deviation[region])
+    told = masked & ~(np.isinf(uncertainty) & opaque_part(template))
+    find_flow = None if mark.still else Dis(sparse=True).estimate
+    found, uncertainty = restore(pixels[region], found, uncertainty, template, find_flow)
+    pixels[region] = pixels_where(told, found, pixels[region])
+    deviation[region] = np.where(told, uncertainty, deviation[region])
 
 
 @dataclass(frozen=True)
 class CropUnknown(Settings):
     """Finds the pixels of a crop to inpaint, bool (T, h, w): the mask, unless un-blending tells each of them well.
 
-    Noise is no reason to inpaint where nothing moves: nothing better is known there.
-    The faint edges of a mark are told well by themselves, but its shadow and the compression reach farther than its
-    template: as sources of others they would show the mark's outline.
+    Under dense marks inpainting gains about .5 dB. Under fainter ones, and where nothing moves, it mostly takes time.
     """
 
-    noise: float = setting(
-        5.0, "Standard deviation of un-blended pixels above which they are also inpainted.", low=0, high=255,
-        unit="grey levels",
-    )  # fmt: skip
+    opacity: float = setting(
+        0.62, "Opacity above which marks over a moving picture are inpainted as well as un-blended.", low=0, high=1
+    )
     name: ClassVar[str] = "crop_mask"
     phase: ClassVar[Phase] = "compute"
 
     def __call__(self, unblended: Unblended) -> np.ndarray:
-        if unblended.still:
-            return np.asarray(np.isinf(unblended.deviation))
-        uncertain = (unblended.deviation >= self.noise / 255).any()
-        return (unblended.deviation > 0) & uncertain
+        return unblended.deviation > 0 if unblended.opacity > self.opacity else np.isinf(unblended.deviation)
 
 
 @dataclass(frozen=True)

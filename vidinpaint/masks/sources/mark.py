@@ -9,6 +9,7 @@ from vidinpaint.detection.detection import Detection
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.marks.find import find_marks
 from vidinpaint.marks.matte import MATTE
+from vidinpaint.marks.restoration import RESTORATION
 from vidinpaint.masks.sources.interface import DetectingSource
 from vidinpaint.masks.sources.text import Text
 from vidinpaint.weights.catalogue import Learned, Weights
@@ -26,7 +27,7 @@ class Mark(DetectingSource, Learned):
     area: str = setting("", "Only marks in it: corners, upper ... or a box x,y,w,h; several joined by '+'.")
     confidence: float = setting(0.5, "Marks that are less sure are left out.", low=0, high=1)
 
-    known_weights: ClassVar[tuple[Weights, ...]] = (MATTE,)
+    known_weights: ClassVar[tuple[Weights, ...]] = (MATTE, RESTORATION)
 
     def __post_init__(self) -> None:
         super().__post_init__()

@@ -1,0 +1,55 @@
+"""`restore`: the picture under a mark, un-blended, and cleaned by our small network.
+
+Un-blending magnifies noise, and leaves a trace wherever the template errs. The network weighs the `Evidence` of other
+frames and of the picture beside the mark against it. It was trained on imposed marks that were estimated as in a run
+(`benchmarks/train_restoration.py`).
+"""
+
+import threading
+
+import numpy as np
+
+from vidinpaint.marks.evidence import CHANNELS, Evidence, FindFlow
+from vidinpaint.marks.template import Template
+from vidinpaint.numerics.channels import pixels_where
+from vidinpaint.numerics.morphology import bounding_box
+from vidinpaint.numerics.threads import in_threads
+from vidinpaint.weights.catalogue import Weights
+from vidinpaint.weights.tiled_network import TiledNetwork
+
+RESTORATION = Weights(
+    "restoration", "restoration", "restoration.onnx", "our small network: the picture under a mark", bundled=True
+)
+MARGIN = 4  # pixels around the mark that the network sees
+
+
+class _Networks(threading.local):
+    """Each thread gets its own."""
+
+    def __init__(self) -> None:
+        self.own = TiledNetwork(RESTORATION, "our network for restoration", CHANNELS, 4)
+
+
+def restore(
+    marked: np.ndarray, unblended: np.ndarray, deviation: np.ndarray, template: Template, find_flow: FindFlow | None
+) -> tuple[np.ndarray, np.ndarray]:
+    """Better pixels, float32 (T, h, w, 3) RGB in [0, 1], and their standard deviation, float32 (T, h, w).
+
+    For the arguments see `Evidence`. Pixels whose deviation is 0 stay as they are; all others get a finite one.
+    Raises WeightsError if the network's file is damaged.
+    """
+    changed, pixels, result = deviation > 0, unblended.copy(), np.zeros_like(deviation)
+    around = bounding_box(np.asarray(changed.any(0)))
+    if around is None:
+        return pixels, result
+    box = around.expanded(MARGIN, MARGIN, *changed.shape[:0:-1])
+    evidence, networks = Evidence(marked, unblended, deviation, template, find_flow), _Networks()
+
+    def restore_frame(t: int) -> None:
+        seen, part = evidence.of_frame(t, box), (t, *box.slices)
+        found = networks.own(seen)
+        pixels[part] = pixels_where(changed[part], np.clip(seen[..., :3] + found[..., :3], 0, 1), pixels[part])
+        result[part] = changed[part] * np.exp(np.minimum(found[..., 3], 0))
+
+    in_threads(restore_frame, np.flatnonzero(changed.any((1, 2))).tolist())
+    return pixels, result

@@ -63,7 +63,9 @@ def impossible_share(frames: np.ndarray, template: Template) -> float:
 
 def pixels_to_inpaint(found: EstimatedMark, box: np.ndarray, whole: bool) -> np.ndarray:
     """bool (h, w), True = inpaint: a mark that no template fits, in its rough box; whole: see `is_whole`."""
-    support: np.ndarray = dilate(found.template.alpha > FAINT * found.template.alpha.max(), MARGIN) & box
+    alpha = found.template.alpha
+    coloured = alpha * found.template.colour.std(2) > FAINT  # chroma reaches farther
+    support: np.ndarray = dilate((alpha > FAINT * alpha.max()) | dilate(coloured, 2), MARGIN) & box
     if not whole or found.confidence < CERTAIN:
         support |= differing_pixels(found.frames, box) | _at_any_time(found.frames, box)
     return support

@@ -19,6 +19,8 @@ from vidinpaint.numerics.channels import pixels_where
 from vidinpaint.propagation.exposure import Levels
 from vidinpaint.video.pixels.colour import rgb_from_planes
 
+TRUSTED = 0.6  # confidence up to which a template may leave traces, so that its mark counts as opaque
+
 
 @dataclass(frozen=True, eq=False)
 class Unblended:
@@ -49,7 +51,8 @@ class Unblend:
         shown = [mark for mark in told if mark.box.overlaps(crop)]
         for mark in shown:
             _unblend_one(pixels, deviation, mark, crop, clip)
-        return Unblended(pixels, deviation, max((mark.opacity for mark in shown if not mark.still), default=0))
+        opacities = (mark.opacity if mark.confidence > TRUSTED else 1 for mark in shown if not mark.still)
+        return Unblended(pixels, deviation, max(opacities, default=0))
 
 
 def _unblend_one(pixels: np.ndarray, deviation: np.ndarray, mark: PlacedMark, crop: Box, clip: Clip) -> None:

@@ -46,7 +46,7 @@ def template_fits(found: EstimatedMark) -> bool:
     if is_opaque(found) and (found.estimate.still or found.confidence < CERTAIN):
         return False
     full = found.frames[found.opacity[found.chosen] == 1]
-    if not len(full) or is_animated(full, found.support, found.confidence < CERTAIN):
+    if not len(full) or is_animated(full, found.template.alpha, found.support, found.confidence < CERTAIN):
         return False
     return impossible_share(full[:: -(-len(full) // TESTED_FRAMES)], found.template) <= MAX_IMPOSSIBLE
 

@@ -1,14 +1,13 @@
-"""Marks by their looks, on a picture that stands still."""
+"""Marks by their looks."""
 
 import cv2
 import numpy as np
 import pytest
 
-from tests.detection.marks.test_find import HEIGHT, WIDTH, footage, texture
-from vidinpaint.core.window import Box
-from vidinpaint.detection.detection import Detection, draw, trimmed
+from tests.detection.marks.test_find import HEIGHT, WIDTH, footage, panned, texture
+from vidinpaint.detection.detection import Detection, draw
 from vidinpaint.detection.footage import Footage
-from vidinpaint.detection.marks.recognised import recognised_marks, with_missed_parts
+from vidinpaint.detection.marks.recognised import recognised_marks
 
 CORNER, ELSEWHERE = [(24, 19)], [(WIDTH // 3, 2 * HEIGHT // 3)]
 MIDDLE = [(WIDTH // 2 + step, HEIGHT // 2) for step in (-24, 0, 24)]
@@ -42,9 +41,11 @@ def test_signs_and_titles_are_left_alone(centres: list[tuple[int, int]], opacity
     assert not recognised_marks(still_with(opacity * rings(centres)))
 
 
-def test_parts_in_one_line_are_added_and_others_are_not() -> None:
-    part = Detection("mark", 0, 16, *trimmed(Box(0, 0, WIDTH, HEIGHT), rings(MIDDLE[:1]) > 0), 1.0)
-    below = (WIDTH // 2, HEIGHT // 2 + 32)
-    whole = with_missed_parts(still_with(0.5 * rings([*MIDDLE, below])), part)
-    assert_covered([whole], rings(MIDDLE))
-    assert whole.box.height < 36
+def test_over_a_picture_that_moves_an_emblem_is_found_anywhere() -> None:
+    alpha = 0.5 * rings(ELSEWHERE)
+    assert_covered(recognised_marks(footage(0.6 * panned() * (1 - alpha) + 255 * alpha)), rings(ELSEWHERE))
+
+
+def test_light_that_flickers_is_no_motion() -> None:
+    alpha, light = 0.5 * rings(ELSEWHERE), 1 + 0.1 * np.sin(np.arange(16))[:, None, None]
+    assert not recognised_marks(footage(light * (0.6 * texture(HEIGHT, WIDTH) * (1 - alpha) + 255 * alpha)))

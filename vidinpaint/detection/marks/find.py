@@ -26,11 +26,12 @@ from vidinpaint.detection.marks.candidates import (
     without,
 )
 from vidinpaint.detection.marks.coloured import coloured_parts
+from vidinpaint.detection.marks.confirmation import confirmed
 from vidinpaint.detection.marks.lingering import with_rest
 from vidinpaint.detection.marks.outline import HALO, outline
 from vidinpaint.detection.marks.passing import passing_candidates, what_passes, without_hidden
 from vidinpaint.detection.marks.presence import ALIKE, Pattern, exact_frames, present_samples, shares_of
-from vidinpaint.detection.marks.recognised import recognised_marks, with_missed_parts
+from vidinpaint.detection.marks.recognised import recognised_marks
 from vidinpaint.detection.marks.repeats import completed, elsewhere
 from vidinpaint.detection.marks.sampling import Samples, take_samples
 from vidinpaint.detection.marks.statistics import OUTLINING, BlockStatistics, Gradients
@@ -57,8 +58,24 @@ def find_marks(footage: Footage, find_lines: FindLines) -> list[Detection]:
 
     find_lines  finds the lines of text in a picture, by which marks tell themselves where nothing moves
     """
-    found = _steady_marks(footage, find_lines) or recognised_marks(footage)
-    return [with_missed_parts(footage, mark) for mark in found]
+    found: list[Detection] = []
+    for mark in sorted(_steady_marks(footage, find_lines) + recognised_marks(footage), key=_longest):
+        if not any(_holds(one, mark) for one in found) and (sure := confirmed(footage, mark)):
+            found.append(sure)
+    return sorted(found, key=lambda one: (one.start, one.box))
+
+
+def _longest(mark: Detection) -> tuple[int, float]:
+    return mark.start - mark.stop, -mark.confidence
+
+
+def _holds(mark: Detection, other: Detection) -> bool:
+    """Whether a mark covers most of another one, whenever that is seen."""
+    common = mark.box.intersection(other.box)
+    if common is None or other.start < mark.start or other.stop > mark.stop:
+        return False
+    both = mark.mask[common.within(mark.box).slices] & other.mask[common.within(other.box).slices]
+    return bool(both.sum() > other.mask.sum() / 2)
 
 
 def _steady_marks(footage: Footage, find_lines: FindLines) -> list[Detection]:

@@ -17,6 +17,7 @@ import numpy as np
 from vidinpaint.checking.record import FrameCheck
 from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.numerics.kernels import kernel
+from vidinpaint.numerics.threads import in_threads
 from vidinpaint.numerics.warping import bilinear
 
 RING = 10  # width, in pixels, of the ring around the mask
@@ -45,20 +46,15 @@ def measure(canvas: Canvas, first: int, motion: Motion) -> tuple[FrameCheck, ...
     inpainted = canvas.source != Source.ORIGINAL
     rows, columns = _surroundings(inpainted)
     pixels, source, inpainted = (values[:, rows, columns] for values in (canvas.pixels, canvas.source, inpainted))
-    checks: list[FrameCheck] = []
-    frame: _Frame | None = None
-    for t in range(len(inpainted)):
-        if not inpainted[t].any():
-            frame = None
-            continue
-        frame = frame or _Frame(pixels[t], inpainted[t])
-        following = _Frame(pixels[t + 1], inpainted[t + 1]) if t + 1 < len(pixels) else None
-        temporal = {} if following is None else _temporal(frame, following, motion)
+
+    def check(t: int) -> FrameCheck:
+        frame = _Frame(pixels[t], inpainted[t])
+        temporal = _temporal(frame, _Frame(pixels[t + 1], inpainted[t + 1]), motion) if t + 1 < len(pixels) else {}
         count, shares = int(np.count_nonzero(inpainted[t])), _shares(source[t])
         invented = _invented(frame, source[t] == Source.SYNTHESISED)
-        checks.append(FrameCheck(first + t, count, shares, **temporal, **_spatial(frame), invented=invented))
-        frame = following
-    return tuple(checks)
+        return FrameCheck(first + t, count, shares, **temporal, **_spatial(frame), invented=invented)
+
+    return tuple(in_threads(check, np.flatnonzero(inpainted.any((1, 2))).tolist()))
 
 
 def changed(clip: np.ndarray, result: np.ndarray, inpainted: np.ndarray) -> float:

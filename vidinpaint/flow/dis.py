@@ -43,7 +43,8 @@ class Dis(FlowMethod):
         """See `FlowMethod`."""
         forward = np.zeros((*wanted.shape, *frames.shape[1:3], 2), np.float32)
         backward = np.zeros_like(forward)
-        greys = {t: grey_levels(frames[t]) for pair in np.flatnonzero(wanted).tolist() for t in (pair, pair + 1)}
+        used = sorted({t for pair in np.flatnonzero(wanted).tolist() for t in (pair, pair + 1)})
+        greys = dict(zip(used, in_threads(lambda t: grey_levels(frames[t]), used)))
 
         def both_ways(pair: int) -> None:
             forward[pair] = self.between(greys[pair], greys[pair + 1])

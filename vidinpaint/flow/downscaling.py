@@ -9,6 +9,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.numerics.channels import per_channel
+from vidinpaint.numerics.threads import frame_by_frame
 
 MIN_KNOWN = 0.5  # share of the pixels of a block
 LONGEST = 960  # pixels: the motion of frames with a longer side is estimated on downscaled frames
@@ -30,13 +31,15 @@ def downscaled(frames: np.ndarray, masks: np.ndarray, steps: int) -> tuple[np.nd
     """
     if not steps:
         return frames, masks
-    small, unknown = [], []
-    for frame, mask in zip(frames, masks):
-        known = (~mask).astype(np.float32)
-        weight = _means(known, steps)
-        small.append(_means(frame * per_channel(known), steps) / per_channel(np.maximum(weight, MIN_KNOWN)))
-        unknown.append(weight < MIN_KNOWN)
-    return np.stack(small), np.stack(unknown)
+
+    def small(frame: np.ndarray, mask: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
+        known = (~mask[0]).astype(np.float32)
+        weight = _means(known, steps)[None]
+        means = _means(frame[0] * per_channel(known), steps)
+        return means / per_channel(np.maximum(weight, MIN_KNOWN)), weight < MIN_KNOWN
+
+    means, unknown = frame_by_frame(small, frames, masks)
+    return means, unknown
 
 
 def _means(picture: np.ndarray, steps: int) -> np.ndarray:

@@ -2,13 +2,13 @@
 
 from collections.abc import Callable
 
+import cv2
 import numpy as np
 
 from vidinpaint.core.window import Box
 from vidinpaint.marks.motion_prediction import BEST, UNKNOWN, predict_along_motion
 from vidinpaint.marks.template import Template
 from vidinpaint.marks.template_error import template_error
-from vidinpaint.numerics.channels import per_channel
 from vidinpaint.numerics.laplace import ROUGH, smooth_interpolation
 from vidinpaint.numerics.threads import in_threads
 
@@ -39,13 +39,15 @@ class Evidence:
     ) -> None:
         changed = deviation > 0
         usual = template.means.clean if template.means else np.float32(0)
-        frames = usual + smooth_interpolation(unblended - usual, np.isinf(deviation), ROUGH)
+        lost = np.isinf(deviation)
+        frames = usual + smooth_interpolation(unblended - usual, lost, ROUGH) if lost.any() else unblended.copy()
         expected = template.means.deviation if template.means else template.deviation
         error, flows = np.zeros_like(frames[0]), list[np.ndarray | None]([None, None])
         if find_flow and len(frames) > 1:
             forward, backward = find_flow(frames, np.ones(len(frames) - 1, bool))
             error = template_error(frames, (expected + LEAST_ERROR) * changed.any(0), forward, backward)
-            frames -= error * per_channel(changed.astype(np.float32))
+            for frame, where in zip(frames, changed):
+                cv2.subtract(frame, error, frame, where.view(np.uint8))
             flows = [backward, forward[::-1]]
         variance = np.clip(INDEPENDENT * deviation**2, BEST, UNKNOWN)
         ways = zip((frames, frames[::-1]), (variance, variance[::-1]), flows)

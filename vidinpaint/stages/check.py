@@ -8,6 +8,7 @@ import numpy as np
 
 from vidinpaint.checking.measures import changed, measure
 from vidinpaint.checking.place import place_in_picture
+from vidinpaint.checking.record import FrameCheck
 from vidinpaint.checking.verdict import CropCheck, judge
 from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.core.graph import Phase
@@ -16,7 +17,7 @@ from vidinpaint.core.window import Box, Window
 from vidinpaint.flow.dis import Dis
 from vidinpaint.numerics.channels import pixels_where
 from vidinpaint.numerics.morphology import bounding_box
-from vidinpaint.numerics.threads import frame_by_frame, one_opencv_thread
+from vidinpaint.numerics.threads import frame_by_frame, in_threads
 
 FAST_FLOW = Dis("ultrafast")
 """Estimates flow at half size: warping errors along better flow say no more (docs/checking.md)."""
@@ -34,15 +35,14 @@ class Check(Settings):
     def __call__(self, frames: np.ndarray, mask: np.ndarray, crop: Box, finished: Canvas, window: Window) -> CropCheck:
         crop_mask = mask[window.owned][:, *crop.slices]
         place = _place(crop_mask, crop, *mask.shape[1:])
-        with one_opencv_thread():
-            clip = frames[window.owned]
-            visible = _visible(clip, crop_mask, finished)
-            checks = tuple(
-                replace(check, changed=changed(clip[t], visible.pixels[t], crop_mask[t]))
-                for check in measure(visible, window.start, _motion)
-                for t in (check.index - window.start,)
-            )
-            return judge(checks, self.tolerance, place)
+        clip = frames[window.owned]
+        visible = _visible(clip, crop_mask, finished)
+
+        def with_change(check: FrameCheck) -> FrameCheck:
+            t = check.index - window.start
+            return replace(check, changed=changed(clip[t], visible.pixels[t], crop_mask[t]))
+
+        return judge(tuple(in_threads(with_change, measure(visible, window.start, _motion))), self.tolerance, place)
 
 
 def _place(crop_mask: np.ndarray, crop: Box, height: int, width: int) -> str:

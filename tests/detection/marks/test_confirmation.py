@@ -16,7 +16,8 @@ def found(mask: np.ndarray) -> Detection:
 def test_parts_in_one_line_are_added_and_others_are_not() -> None:
     below = (WIDTH // 2, HEIGHT // 2 + 32)
     whole = confirmed(still_with(0.5 * rings([*MIDDLE, below])), found(rings(MIDDLE[:1])))
-    assert whole is not None and whole.box.height < 36
+    assert whole is not None
+    assert whole.box.height < 36
     assert_covered([whole], rings(MIDDLE))
 
 

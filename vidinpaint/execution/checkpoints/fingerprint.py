@@ -8,6 +8,7 @@ import hashlib
 import json
 import os
 import re
+import zlib
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import asdict
 from functools import cache
@@ -81,7 +82,7 @@ def program() -> dict[str, str]:
     """Hashes of the program's code and weights and of plugins, and the versions of libraries that affect pixels."""
     package = Path(__file__).parents[2]
     files = sorted(file for kind in ("*.py", "*.safetensors", "*.onnx") for file in package.rglob(kind))
-    code = [(str(file.relative_to(package)), sha256_of(file)) for file in files]
+    code = [(str(file.relative_to(package)), zlib.crc32(file.read_bytes())) for file in files]  # SHA-256: half a second
     plugins = {name: sha256_of(file) for name, file in plugin_files().items()}
     return {"vidinpaint": fingerprint(code), **plugins, **{library: version(library) for library in _LIBRARIES}}
 

@@ -104,15 +104,18 @@ def composite_into_planes(
     weight   float32 (T, h, w) in [0, 1], the weight of the new value, 0 for chroma blocks beside the masks. Default: 1
              everywhere
     """
-    for t in range(len(masks)):
+
+    def composite(t: int) -> None:
         x, y, width, height = cv2.boundingRect(masks[t].view(np.uint8))
         if not width:
-            continue
+            return
         region = (slice(y, y + height), slice(x, x + width))
         region_weight = None if weight is None else weight[t][region]
         target = Box(box.x + x, box.y + y, width, height)
         frame = tuple(plane[t] for plane in planes)
         _composite_frame(frame, format, colour, (box, pixels[t]), (target, masks[t][region]), region_weight)
+
+    in_threads(composite, range(len(masks)))
 
 
 def codes_in(clip: Clip, t: int, box: Box, format: PixelFormat, colour: Colour) -> np.ndarray:

@@ -65,6 +65,10 @@ class Recorder(GlyphNetwork):
         self.inputs, self.usable = (values[self.box.slices] for values in (inputs(statistics, inside, usable), usable))
         return np.zeros(usable.shape, np.float32)
 
+    def as_mark(self, frames: np.ndarray, inside: np.ndarray, height: int) -> np.ndarray:
+        """See `GlyphNetwork`."""
+        return np.zeros(inside.shape, np.float32)
+
 
 def examples_of(frames: np.ndarray, texts: list[Text], find_lines: FindLines) -> Iterator[Example]:
     """One for each line that is found in the middle frame where there is imposed text; frames uint8 (T, H, W, 3) RGB.

@@ -42,24 +42,26 @@ class Matte(NamedTuple):
         return parts_at(self.changed > SURE, self.changed > POSSIBLE)
 
 
-def find_matte(statistics: np.ndarray, allowed: np.ndarray) -> Matte:
+def find_matte(statistics: np.ndarray, allowed: np.ndarray, network: TiledNetwork | None = None) -> Matte:
     """The marks in some frames.
 
     statistics  float32 (h, w, `CHANNELS`), see `statistics.statistics`
     allowed     bool (h, w), True = a mark may be there: a rough box, or everything
+    network     `matte_network()`, for callers who keep one. Default: None, it is loaded
 
     Raises WeightsError if the network's file is damaged.
     """
-    return _matte(_network()(np.dstack([statistics, allowed])))
+    return _matte((network or matte_network())(np.dstack([statistics, allowed])))
 
 
 def mean_matte(statistics: np.ndarray, allowed: np.ndarray) -> Matte:
     """As `find_matte`, the mean over the picture and itself upside down: .3 dB better, in twice the time."""
-    network, inputs = _network(), np.dstack([statistics, allowed])
+    network, inputs = matte_network(), np.dstack([statistics, allowed])
     return _matte((network(inputs) + network(inputs[::-1, ::-1])[::-1, ::-1]) / 2)
 
 
-def _network() -> TiledNetwork:
+def matte_network() -> TiledNetwork:
+    """For one thread at a time. Raises WeightsError if its file is damaged."""
     return TiledNetwork(MATTE, "our network for mattes", CHANNELS + 1, RESULTS)
 
 

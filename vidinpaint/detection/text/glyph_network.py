@@ -11,6 +11,8 @@ import numpy as np
 
 from vidinpaint.core.window import Box
 from vidinpaint.detection.text.statistics import LineStatistics
+from vidinpaint.marks.matte import find_matte, matte_network
+from vidinpaint.marks.statistics import statistics as statistics_of_frames
 from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.weights.catalogue import Weights, find
 from vidinpaint.weights.onnx_network import OnnxNetwork
@@ -21,6 +23,7 @@ GLYPHS = Weights(
 
 STRIDE = 16  # the network halves its input four times
 TALLEST = 64  # pixels: larger lines are scaled down to it
+FRAMES = 12  # that the network for mattes is told of, at most
 REACH = 0.35  # how far beyond the line's own box it looks, in heights of the line
 LEVELS, DEVIATIONS, CHANGES = 64.0, (40.0, 16.0), (100.0, 40.0)
 """Grey levels: divisors of the inputs; of deviations and changes, also the largest value that counts."""
@@ -33,6 +36,7 @@ class GlyphNetwork:
         """path: of a file in ONNX format. Default: None, the one in the user's folder, or the bundled one."""
         path = path or find(GLYPHS.method, "", (GLYPHS,))
         self._network = OnnxNetwork(path, "our network for glyphs", (STRIDE, STRIDE), (1, STRIDE, STRIDE), channels=8)
+        self._matte = matte_network()
 
     def probability(
         self, statistics: LineStatistics, inside: np.ndarray, usable: np.ndarray, height: int
@@ -47,9 +51,23 @@ class GlyphNetwork:
         tall, wide = picture.shape[:2]
         padded = np.pad(picture, ((0, -tall % STRIDE), (0, -wide % STRIDE), (0, 0)))
         found = self._network(padded)[0, :tall, :wide]
-        probability = np.zeros(inside.shape, np.float32)
-        probability[seen.slices] = cv2.resize(found, (seen.width, seen.height), interpolation=cv2.INTER_LINEAR)
-        return probability
+        return _placed(found, seen, inside.shape)
+
+    def as_mark(self, frames: np.ndarray, inside: np.ndarray, height: int) -> np.ndarray:
+        """The same as the network for mattes tells it, of frames uint8 (n, h, w) that show the line fully.
+
+        It is not misled by the line before or after, and knows shaded boxes better; soft shadows it knows less well.
+        """
+        seen = seen_box(inside, height)
+        some = frames[:: -(-len(frames) // FRAMES), *seen.slices].astype(np.float32) / 255
+        values = scaled(statistics_of_frames(np.repeat(some[..., None], 3, 3)), height)
+        return _placed(find_matte(values, np.ones(values.shape[:2], bool), self._matte).changed, seen, inside.shape)
+
+
+def _placed(found: np.ndarray, seen: Box, shape: tuple[int, ...]) -> np.ndarray:
+    probability = np.zeros(shape, np.float32)
+    probability[seen.slices] = cv2.resize(found, (seen.width, seen.height), interpolation=cv2.INTER_LINEAR)
+    return probability
 
 
 def seen_box(inside: np.ndarray, height: int) -> Box:

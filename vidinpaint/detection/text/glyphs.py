@@ -23,6 +23,10 @@ around the strokes tells the outline."""
 SHADED = 0.47
 """Mean probability between the strokes of a shaded box, from which it is one. Measured: 0.50 and more in real ones, up
 to 0.45 where edges of the scene look like one."""
+SHADED_AS_MARK, SHADED_IF_CERTAIN = 0.7, 0.25
+"""The same beyond the outline: by the network for mattes; and by either, if the box has come and gone with the line."""
+OUTLINE = 3  # pixels
+AS_MARK = 0.25  # weight of the network for mattes: on 36 clips a fifth less was masked beside the text, and no less of it
 SLACK = 0.15  # by which a line may exceed its box, in heights of the box
 
 
@@ -65,10 +69,12 @@ def glyphs_of(
     strokes = fill_of(statistics, inside & usable, usable & ~inside)
     if not strokes.any():
         return None
-    probability = np.where(usable, network.probability(statistics, inside, usable, height), 0)
+    own_opinion = usable * network.probability(statistics, inside, usable, height)
+    as_mark = usable * network.as_mark(statistics.frames, inside, height)
+    probability = own_opinion ** (1 - AS_MARK) * as_mark**AS_MARK
     text, growth = parts_at(probability > SURE, probability > POSSIBLE), GROWTH
     shaded = np.zeros(shape, bool) if shade is None else _covered(shape, look.box, [shade.box], 0)
-    if shade is not None and (shade.certain or _is_found(shaded & usable & ~strokes, probability)):
+    if shade is not None and _is_box(shade, shaded & usable, strokes, own_opinion, as_mark):
         text = strokes | shaded
     elif text[strokes].mean() < MOST:
         text = surrounded(strokes, statistics, usable, height) | (inside & usable & statistics.appeared)
@@ -77,8 +83,15 @@ def glyphs_of(
     return Glyphs(mask, strokes, usable & ~mask, statistics)
 
 
-def _is_found(part: np.ndarray, probability: np.ndarray) -> bool:
-    return bool(probability[part].sum() > SHADED * part.sum())
+def _is_box(shade: Shade, part: np.ndarray, strokes: np.ndarray, own: np.ndarray, as_mark: np.ndarray) -> bool:
+    """Whether the probabilities of both networks agree with a shaded box, in its part that they have seen."""
+    between = part & ~strokes & (own > 0)
+    ground = between & ~dilate(strokes, OUTLINE)
+    if not ground.any():
+        return shade.certain
+    if shade.certain:
+        return bool(max(own[ground].mean(), as_mark[ground].mean()) > SHADED_IF_CERTAIN)
+    return bool(own[between].mean() > SHADED or as_mark[ground].mean() > SHADED_AS_MARK)
 
 
 def _covered(shape: tuple[int, ...], seen: Box, boxes: list[Box], margin: int) -> np.ndarray:

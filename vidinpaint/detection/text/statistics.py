@@ -26,6 +26,7 @@ class LineStatistics:
     changes    absolute difference between the frames just after it appears and those just before, and the same where
                it goes; only for those of the two that lie within the clip
     moments    the frame of each of these changes, the first one after it
+    frames     uint8 (n, h, w): those that show it fully
     """
 
     level: np.ndarray
@@ -33,6 +34,7 @@ class LineStatistics:
     changes: tuple[np.ndarray, ...]
     moments: tuple[int, ...]
     appeared: np.ndarray
+    frames: np.ndarray
 
 
 def line_statistics(look: Look, visibility: np.ndarray, start: int, stop: int) -> LineStatistics:
@@ -57,7 +59,7 @@ def line_statistics(look: Look, visibility: np.ndarray, start: int, stop: int) -
             if np.median(own) > STILL or np.median(changes[-1]) > STILL:
                 continue
             appeared |= changes[-1] > CERTAIN + OWN * cv2.dilate(own, np.ones((AROUND, AROUND), np.uint8))
-    return LineStatistics(level, deviation, tuple(changes), tuple(moments), appeared)
+    return LineStatistics(level, deviation, tuple(changes), tuple(moments), appeared, frames)
 
 
 def _deviation(differences: np.ndarray, visibility: np.ndarray) -> np.ndarray:

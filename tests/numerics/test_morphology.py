@@ -3,7 +3,7 @@
 import numpy as np
 import pytest
 
-from vidinpaint.numerics.morphology import changed, dilate, distance_outside
+from vidinpaint.numerics.morphology import changed, dilate, distance_outside, without_pinholes
 
 
 @pytest.mark.parametrize("radius", [0, 1, 2, 7, 40])
@@ -56,3 +56,12 @@ def test_distances_are_exact_and_the_same_at_every_call() -> None:
         squares = ((np.argwhere(mask)[:, None] - outside) ** 2).sum(-1).min(1)
         np.testing.assert_array_equal(distance_outside(mask)[mask], np.sqrt(squares).astype(np.float32))
         assert not distance_outside(mask)[~mask].any()
+
+
+def test_only_small_holes_are_pinholes() -> None:
+    mask = np.zeros((20, 30), bool)
+    mask[2:18, 2:28] = True
+    mask[5:10, 5:10] = False
+    expected = mask.copy()
+    mask[5:7, 20:22] = False
+    assert np.array_equal(without_pinholes(mask, 4), expected)

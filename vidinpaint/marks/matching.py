@@ -6,6 +6,7 @@ of the template over a grey background, at all positions and several scales, by 
 
 from dataclasses import dataclass
 from itertools import product
+from math import ceil, floor
 
 import cv2
 import numpy as np
@@ -155,14 +156,15 @@ def _refined(template: Template, gradients: np.ndarray, start: Match) -> Match:
             if better.score <= best.score + 1e-4:
                 break
             best = better
-    whole = _scored(template, gradients, Match(round(best.x), round(best.y), 1.0, 0))
+    corners = product((floor(best.x), ceil(best.x)), (floor(best.y), ceil(best.y)))
+    whole = max((_scored(template, gradients, Match(x, y, 1.0, 0)) for x, y in corners), key=lambda one: one.score)
     return whole if whole.score > best.score - _AS_GOOD else best
 
 
 def _scored(template: Template, gradients: np.ndarray, where: Match) -> Match:
     height, width = gradients.shape[:2]
-    side = [int(np.ceil(length * where.scale)) + 2 for length in template.alpha.shape]
-    left, top = int(np.floor(where.x)), int(np.floor(where.y))
+    side = [ceil(length * where.scale) + 2 for length in template.alpha.shape]
+    left, top = floor(where.x), floor(where.y)
     box = Box(left, top, side[1], side[0])
     rows = slice(max(0, top), min(height, top + side[0]))
     columns = slice(max(0, left), min(width, left + side[1]))

@@ -70,3 +70,9 @@ def parts_at(mask: np.ndarray, region: np.ndarray) -> np.ndarray:
     touching = np.bincount(label[mask], minlength=count) > 0
     touching[0] = False
     return np.asarray(touching[label])
+
+
+def without_pinholes(mask: np.ndarray, largest: float) -> np.ndarray:
+    """bool (H, W): a mask with the holes in it that have at most `largest` pixels."""
+    _, labels, statistics, _ = cv2.connectedComponentsWithStats((~mask).view(np.uint8), connectivity=4)
+    return np.asarray(mask | (statistics[:, cv2.CC_STAT_AREA] <= largest)[labels])

@@ -13,13 +13,14 @@ import numpy as np
 from vidinpaint.detection.detection import Detection, trimmed
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.marks.view import GAP, LIKELY, SURE, View, view_of
-from vidinpaint.numerics.morphology import dilate, parts_at
+from vidinpaint.numerics.morphology import dilate, parts_at, without_pinholes
 
 AROUND = 24  # pixels of background around a mark
 CONCEIVABLE = 0.1  # probability from which a pixel that was found stays in the mask
 LEAST = 0.1  # of a mask or a plate, that the network must recognise: of lamps and facades 0, of marks .23 and more
 BROAD = np.ones((17, 17), np.uint8)  # pixels of a plate
 CONVEX = 0.9  # of its convex hull, that it fills
+PINHOLE = 12  # pixels of a hole that is more likely a fault of the mask than the middle of a letter
 OPAQUE, COLOURED = 0.85, 0.1  # opacity, and standard deviation between the channels of what a mark changes
 HALO, OPAQUE_HALO = 2, 3  # pixels around coloured and opaque parts that compression spoils; around others, 1
 
@@ -39,7 +40,7 @@ def confirmed(footage: Footage, mark: Detection) -> Detection | None:
     if likely[found].mean() < LEAST:
         return None
     doubtful = found & view.enlarged(changed > CONCEIVABLE) & dilate(likely, 2 * GAP)
-    box, mask = trimmed(wide, _with_halo(view, likely) | doubtful | _plates(found, likely))
+    box, mask = trimmed(wide, without_pinholes(_with_halo(view, likely) | doubtful | _plates(found, likely), PINHOLE))
     return replace(mark, box=box, mask=mask)
 
 

@@ -11,7 +11,7 @@ from vidinpaint.detection.text.looks import Look
 from vidinpaint.detection.text.reach import surrounded
 from vidinpaint.detection.text.shade import Shade
 from vidinpaint.detection.text.statistics import LineStatistics, line_statistics
-from vidinpaint.numerics.morphology import dilate, parts_at
+from vidinpaint.numerics.morphology import dilate, parts_at, without_pinholes
 
 GROWTH, LARGE = 1, 30
 """Pixels that the edge of text spreads beyond what the averages show: anti-aliasing, chroma of half the resolution, and
@@ -25,6 +25,7 @@ SHADED = 0.47
 to 0.45 where edges of the scene look like one."""
 SHADED_AS_MARK, SHADED_IF_CERTAIN = 0.7, 0.25
 """The same beyond the outline: by the network for mattes; and by either, if the box has come and gone with the line."""
+PINHOLE = 0.12  # heights of a line: a smaller hole in its mask may be in a letter, whose colour would spread from there
 OUTLINE = 3  # pixels
 AS_MARK = 0.25  # weight of the network for mattes: on 36 clips a fifth less was masked beside the text, and no less of it
 SLACK = 0.15  # by which a line may exceed its box, in heights of the box
@@ -79,7 +80,7 @@ def glyphs_of(
     elif text[strokes].mean() < MOST:
         text = surrounded(strokes, statistics, usable, height) | (inside & usable & statistics.appeared)
         growth += height >= LARGE
-    mask = dilate(text, growth, "disc")
+    mask = without_pinholes(dilate(text, growth, "disc"), (PINHOLE * height) ** 2)
     return Glyphs(mask, strokes, usable & ~mask, statistics)
 
 

@@ -7,10 +7,15 @@ import pytest
 from tests.detection.marks.test_find import HEIGHT, WIDTH, footage, panned, texture
 from vidinpaint.detection.detection import Detection, draw
 from vidinpaint.detection.footage import Footage
-from vidinpaint.detection.marks.recognised import recognised_marks
+from vidinpaint.detection.marks.recognised import recognised_marks as recognised
+from vidinpaint.detection.marks.sampling import take_samples
 
 CORNER, ELSEWHERE = [(24, 19)], [(WIDTH // 3, 2 * HEIGHT // 3)]
 MIDDLE = [(WIDTH // 2 + step, HEIGHT // 2) for step in (-24, 0, 24)]
+
+
+def recognised_marks(clip: Footage) -> list[Detection]:
+    return recognised(clip, take_samples(clip), [])
 
 
 def rings(centres: list[tuple[int, int]]) -> np.ndarray:
@@ -49,3 +54,17 @@ def test_over_a_picture_that_moves_an_emblem_is_found_anywhere() -> None:
 def test_light_that_flickers_is_no_motion() -> None:
     alpha, light = 0.5 * rings(ELSEWHERE), 1 + 0.1 * np.sin(np.arange(16))[:, None, None]
     assert not recognised_marks(footage(light * (0.6 * texture(HEIGHT, WIDTH) * (1 - alpha) + 255 * alpha)))
+
+
+def test_a_mark_that_jumps_over_a_still_picture_is_found_and_timed() -> None:
+    places = rings(ELSEWHERE), rings([(3 * WIDTH // 4, HEIGHT // 3)])
+    alpha = 0.5 * np.repeat(places, (26, 22), axis=0)
+    first, second = recognised_marks(footage(0.6 * texture(HEIGHT, WIDTH) * (1 - alpha) + 255 * alpha))
+    assert (first.start, first.stop, second.start, second.stop) == (0, 26, 26, 48)
+    assert_covered([first], places[0])
+
+
+def test_a_sign_that_the_camera_turns_away_from_is_left_alone() -> None:
+    alpha = 0.5 * rings(ELSEWHERE)
+    picture = 0.6 * texture(HEIGHT, WIDTH) * (1 - alpha) + 255 * alpha
+    assert not recognised_marks(footage(np.stack([np.roll(picture, 4 * max(0, t - 24), 1) for t in range(48)])))

@@ -58,15 +58,19 @@ def find_marks(footage: Footage, find_lines: FindLines) -> list[Detection]:
 
     find_lines  finds the lines of text in a picture, by which marks tell themselves where nothing moves
     """
-    found: list[Detection] = []
-    for mark in sorted(_steady_marks(footage, find_lines) + recognised_marks(footage), key=_longest):
-        if not any(_holds(one, mark) for one in found) and (sure := confirmed(footage, mark)):
-            found.append(sure)
+    samples = take_samples(footage)
+    found = _confirmed(footage, _steady_marks(footage, samples, find_lines))
+    found += _confirmed(footage, recognised_marks(footage, samples, found))
     return sorted(found, key=lambda one: (one.start, one.box))
 
 
-def _longest(mark: Detection) -> tuple[int, float]:
-    return mark.start - mark.stop, -mark.confidence
+def _confirmed(footage: Footage, marks: list[Detection]) -> list[Detection]:
+    """Those that look like marks; parts of one word are completed to the same mark, which counts once."""
+    found: list[Detection] = []
+    for mark in sorted(marks, key=lambda one: one.start - one.stop):
+        if not any(_holds(one, mark) for one in found) and (sure := confirmed(footage, mark)):
+            found.append(sure)
+    return found
 
 
 def _holds(mark: Detection, other: Detection) -> bool:
@@ -78,11 +82,10 @@ def _holds(mark: Detection, other: Detection) -> bool:
     return bool(both.sum() > other.mask.sum() / 2)
 
 
-def _steady_marks(footage: Footage, find_lines: FindLines) -> list[Detection]:
+def _steady_marks(footage: Footage, samples: Samples, find_lines: FindLines) -> list[Detection]:
     """The marks that stay while the picture changes, or that can be read."""
     if len(footage) < MIN_FRAMES:
         return []
-    samples = take_samples(footage)
     blocks = BlockStatistics(samples)
     border = frame_border(samples.grey)
     candidates = _candidates(footage, samples, blocks, border, find_lines)
@@ -90,7 +93,7 @@ def _steady_marks(footage: Footage, find_lines: FindLines) -> list[Detection]:
     if found or any(stands_still(blocks.over(stretch)) for stretch in _stretches(len(blocks))):
         return found
     scene = blocks.over(np.ones(len(blocks), bool))
-    del samples, blocks  # which take much memory
+    del blocks  # which take much memory
     warmth = warmth_of(footage)
     samples = take_samples(warmth)
     blocks = BlockStatistics(samples)

@@ -41,5 +41,10 @@ def view_of(footage: Footage, start: int, stop: int, box: Box) -> View:
     factor = -(-max(box.width, box.height) // LONG_SIDE)
     numbers = np.unique(np.linspace(start, stop - 1, FRAMES + 2).round().astype(int)[1:-1]).tolist()  # not of fades
     frames = np.stack([reduced(footage.rgb(number, number + 1)[0][box.slices], factor) for number in numbers])
+    return view_in(frames, box, factor)
+
+
+def view_in(frames: np.ndarray, box: Box, factor: int) -> View:
+    """Of frames uint8 (T, h, w, 3) RGB, which show a box `factor` times smaller."""
     seen = statistics(frames / np.float32(255))
     return View(box, factor, find_matte(seen, np.ones(seen.shape[:2], bool)), seen[..., :3], seen[..., 3])

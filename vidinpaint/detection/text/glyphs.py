@@ -27,7 +27,9 @@ SHADED_AS_MARK, SHADED_IF_CERTAIN = 0.7, 0.25
 """The same beyond the outline: by the network for mattes; and by either, if the box has come and gone with the line."""
 PINHOLE = 0.12  # heights of a line: a smaller hole in its mask may be in a letter, whose colour would spread from there
 OUTLINE = 3  # pixels
-AS_MARK = 0.25  # weight of the network for mattes: on 36 clips a fifth less was masked beside the text, and no less of it
+AS_MARK = (
+    0.25  # weight of the network for mattes: on 36 clips a fifth less was masked beside the text, and no less of it
+)
 SLACK = 0.15  # by which a line may exceed its box, in heights of the box
 
 

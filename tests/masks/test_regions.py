@@ -40,6 +40,12 @@ def test_parts_that_change_within_their_box_are_not_the_same(moving: np.ndarray)
     assert still_regions(_masks(moving), 5) == []
 
 
+def test_parts_that_hardly_change_count_with_all_of_their_pixels(moving: np.ndarray) -> None:
+    moving[10:15, 44:46, 88:92] = False
+    (region,) = still_regions(_masks(moving), 5)
+    assert (region.start, region.stop, region.mask.all()) == (10, 30, True)
+
+
 @pytest.mark.parametrize("grow", [0, 2])
 def test_other_parts_instead(moving: np.ndarray, grow: int) -> None:
     masks = _masks(moving, MaskSpec(Box(10, 40, 8, 5), Fraction(1), None), grow=grow)

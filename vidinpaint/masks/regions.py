@@ -8,6 +8,8 @@ import numpy as np
 from vidinpaint.core.window import Box
 from vidinpaint.masks.masks import Masks
 
+SAME = 0.85  # of the union of masks, that each must hold: a mark may be found as text, too, for a slightly other time
+
 
 @dataclass(frozen=True, eq=False)
 class Region:
@@ -31,7 +33,7 @@ def still_regions(masks: Masks, shortest: int) -> list[Region]:
     """Parts that stay the same for at least `shortest` frames, in the order in which they end.
 
     Parts with the same box in consecutive frames count as the same if their masks in the first, the middle and the
-    last of them are equal.
+    last of them are nearly equal.
     """
     since: dict[Box, int] = {}
     regions = []
@@ -48,8 +50,9 @@ def still_regions(masks: Masks, shortest: int) -> list[Region]:
 
 def _region(masks: Masks, box: Box, start: int, stop: int) -> Region | None:
     frames = {start, (start + stop) // 2, stop - 1}
-    first, *others = (masks.read(frame, frame + 1)[0][box.slices] for frame in sorted(frames))
-    return Region(box, start, stop, first.copy()) if all((first == other).all() for other in others) else None
+    some = [masks.read(frame, frame + 1)[0][box.slices] for frame in sorted(frames)]
+    union = np.logical_or.reduce(some)
+    return Region(box, start, stop, union) if all(one.sum() >= SAME * union.sum() for one in some) else None
 
 
 def replaced(masks: Masks, pairs: Sequence[tuple[Region, Region]]) -> Masks:

@@ -20,6 +20,7 @@ CONCEIVABLE = 0.1  # probability from which a pixel that was found stays in the 
 LEAST = 0.1  # of a mask or a plate, that the network must recognise: of lamps and facades 0, of marks .23 and more
 BROAD = np.ones((17, 17), np.uint8)  # pixels of a plate
 CONVEX = 0.9  # of its convex hull, that it fills
+MOST_BESIDE = 0.0045  # of the frame: small marks get one more pixel around them, which takes the faintest traces
 PINHOLE = 12  # pixels of a hole that is more likely a fault of the mask than the middle of a letter
 OPAQUE, COLOURED = 0.85, 0.1  # opacity, and standard deviation between the channels of what a mark changes
 HALO, OPAQUE_HALO = 2, 3  # pixels around coloured and opaque parts that compression spoils; around others, 1
@@ -40,7 +41,9 @@ def confirmed(footage: Footage, mark: Detection) -> Detection | None:
     if likely[found].mean() < LEAST:
         return None
     doubtful = found & view.enlarged(changed > CONCEIVABLE) & dilate(likely, 2 * GAP)
-    box, mask = trimmed(wide, without_pinholes(_with_halo(view, likely) | doubtful | _plates(found, likely), PINHOLE))
+    own = without_pinholes(_with_halo(view, likely) | doubtful | _plates(found, likely), PINHOLE)
+    wider = dilate(own, 1)
+    box, mask = trimmed(wide, wider if (wider & ~likely).sum() < MOST_BESIDE * footage.width * footage.height else own)
     return replace(mark, box=box, mask=mask)
 
 

@@ -25,7 +25,7 @@ SHADED = 0.47
 to 0.45 where edges of the scene look like one."""
 SHADED_AS_MARK, SHADED_IF_CERTAIN = 0.7, 0.25
 """The same beyond the outline: by the network for mattes; and by either, if the box has come and gone with the line."""
-PINHOLE = 0.12  # heights of a line: a smaller hole in its mask may be in a letter, whose colour would spread from there
+PINHOLE = 0.12  # heights of a line: strokes in a smaller hole of its mask belong to it; their colour would spread
 OUTLINE = 3  # pixels
 AS_MARK = (
     0.25  # weight of the network for mattes: on 36 clips a fifth less was masked beside the text, and no less of it
@@ -74,16 +74,21 @@ def glyphs_of(
         return None
     own_opinion = usable * network.probability(statistics, inside, usable, height)
     as_mark = usable * network.as_mark(statistics.frames, inside, height)
-    probability = own_opinion ** (1 - AS_MARK) * as_mark**AS_MARK
-    text, growth = parts_at(probability > SURE, probability > POSSIBLE), GROWTH
+    agreed = _likely(own_opinion ** (1 - AS_MARK) * as_mark**AS_MARK)
+    text, growth = _likely(own_opinion) & dilate(agreed, 1, "square"), GROWTH  # a narrower edge left specks
     shaded = np.zeros(shape, bool) if shade is None else _covered(shape, look.box, [shade.box], 0)
     if shade is not None and _is_box(shade, shaded & usable, strokes, own_opinion, as_mark):
         text = strokes | shaded
     elif text[strokes].mean() < MOST:
         text = surrounded(strokes, statistics, usable, height) | (inside & usable & statistics.appeared)
         growth += height >= LARGE
-    mask = without_pinholes(dilate(text, growth, "disc"), (PINHOLE * height) ** 2)
+    mask = dilate(text, growth, "disc")
+    mask = without_pinholes(mask | strokes & without_pinholes(mask, (PINHOLE * height) ** 2), 1)
     return Glyphs(mask, strokes, usable & ~mask, statistics)
+
+
+def _likely(probability: np.ndarray) -> np.ndarray:
+    return parts_at(probability > SURE, probability > POSSIBLE)
 
 
 def _is_box(shade: Shade, part: np.ndarray, strokes: np.ndarray, own: np.ndarray, as_mark: np.ndarray) -> bool:

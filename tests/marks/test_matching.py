@@ -4,6 +4,7 @@ import pytest
 from tests.marks.scene import H, W, box, mark, moving
 from vidinpaint.core.errors import MaskError
 from vidinpaint.core.window import Box
+from vidinpaint.marks import matching
 from vidinpaint.marks.matching import Match, match, placed
 from vidinpaint.marks.template import Template
 
@@ -32,6 +33,17 @@ def test_place_and_scale_are_found(x: float, y: float, scale: float):
     assert abs(found.y - y) < 0.4
     assert abs(found.scale - scale) < 0.02
     assert found.score > 0.6
+
+
+def test_a_match_between_two_pixels_becomes_the_better_one_of_them(monkeypatch: pytest.MonkeyPatch):
+    def scored(_: Template, __: np.ndarray, where: Match) -> Match:
+        """As over clutter: a little better half a pixel beside the mark, and much worse a whole pixel beside it."""
+        scores = {(20, 31, 1.0): 0.305, (20.6, 31, 0.995): 0.315}
+        return Match(where.x, where.y, where.scale, scores.get((where.x, where.y, where.scale), 0.1))
+
+    monkeypatch.setattr(matching, "_scored", scored)
+    found = matching._refined(alone(), np.zeros((1, 1, 2), np.float32), Match(20.6, 31, 0.995, 0))
+    assert (found.x, found.y, found.scale, found.holds_nearby) == (20, 31, 1, True)
 
 
 def test_a_clip_without_the_mark_is_refused():

@@ -10,6 +10,7 @@ from vidinpaint.core.errors import WeightsError
 from vidinpaint.detection.detection import draw
 from vidinpaint.detection.text.glyph_network import GlyphNetwork
 from vidinpaint.masks.sources.text import Text
+from vidinpaint.numerics.morphology import dilate
 
 FRAMES = 40
 
@@ -25,6 +26,14 @@ def test_letters_that_change_their_colour_are_masked_tightly() -> None:
     mask = draw(Text().detect(footage(frames)), 20, 21, *frames.shape[1:3])[0]
     assert (mask & text).sum() >= 0.97 * text.sum()
     assert (mask & ~text).sum() <= 1.5 * text.sum()
+
+
+def test_the_line_before_is_not_masked_with_the_next_one() -> None:
+    before, layer = text_layer("Where were you today?", 50, 150, 1), text_layer("I sat in it till ten", 70, 150, 1)
+    frames = blend(blend(background(FRAMES, 0), before, lambda t: float(t < 20)), layer, lambda t: float(t >= 20))
+    mask, text = draw(Text().detect(footage(frames)), 30, 31, *frames.shape[1:3])[0], layer[1][..., 0] > 0.1
+    assert mask[text].mean() >= 0.99
+    assert (mask & ~dilate(text, 3)).sum() <= 0.05 * text.sum()
 
 
 def test_another_network_is_refused(tmp_path: Path) -> None:

@@ -17,7 +17,9 @@ GAP = 6  # pixels: half of the space between the parts of one mark
 
 @dataclass(frozen=True, eq=False)
 class View:
-    """box        in pixels of the clip
+    """Of some frames.
+
+    box        in pixels of the clip
     factor     by which the others are smaller, h x w pixels
     matte      what the network tells
     mean       float32 (h, w, 3): of the frames, RGB in [0, 1]

@@ -12,12 +12,13 @@ import numpy as np
 
 from vidinpaint.detection.detection import Detection, trimmed
 from vidinpaint.detection.footage import Footage
-from vidinpaint.detection.marks.view import GAP, LIKELY, SURE, View, view_of
+from vidinpaint.detection.marks.view import CERTAIN, GAP, LIKELY, SURE, View, view_of
 from vidinpaint.numerics.morphology import dilate, parts_at, without_pinholes
 
 AROUND = 24  # pixels of background around a mark
 CONCEIVABLE = 0.1  # probability from which a pixel that was found stays in the mask
 LEAST = 0.1  # of a mask or a plate, that the network must recognise: of lamps and facades 0, of marks .23 and more
+LESS_CERTAIN = 0.2  # share of certain pixels in a part of a mark, over that in its best part, at least
 BROAD = np.ones((17, 17), np.uint8)  # pixels of a plate
 CONVEX = 0.9  # of its convex hull, that it fills
 MOST_BESIDE = 0.0045  # of the frame: small marks get one more pixel around them, which takes the faintest traces
@@ -29,7 +30,7 @@ HALO, OPAQUE_HALO = 2, 3  # pixels around coloured and opaque parts that compres
 def confirmed(footage: Footage, mark: Detection) -> Detection | None:
     """The same mark with its own pixels alone, and with letters in one line with it; None if it looks like none."""
     reach = min(mark.box.width, mark.box.height)
-    near = mark.box.expanded(3 * reach, reach // 4, footage.width, footage.height)
+    near = mark.box.expanded(3 * reach, reach // 2, footage.width, footage.height)
     wide = near.expanded(AROUND, AROUND, footage.width, footage.height)
     found, inside = np.zeros((2, wide.height, wide.width), bool)
     found[mark.box.within(wide).slices], inside[near.within(wide).slices] = mark.mask, True
@@ -37,7 +38,8 @@ def confirmed(footage: Footage, mark: Detection) -> Detection | None:
     changed = view.matte.changed
     likely = view.enlarged(parts_at(changed > SURE, changed > LIKELY))
     likely &= ~parts_at(likely & ~inside, likely) | dilate(found, GAP // 2)  # what goes on and on belongs to the scene
-    likely &= parts_at(found & likely, dilate(likely, max(GAP, reach // 6)))
+    likely &= parts_at(found & likely, dilate(likely, max(GAP, reach // 4)))
+    likely = _crisp(likely, view.enlarged(changed > CERTAIN))
     if likely[found].mean() < LEAST:
         return None
     doubtful = found & view.enlarged(changed > CONCEIVABLE) & dilate(likely, 2 * GAP)
@@ -45,6 +47,14 @@ def confirmed(footage: Footage, mark: Detection) -> Detection | None:
     wider = dilate(own, 1)
     box, mask = trimmed(wide, wider if (wider & ~likely).sum() < MOST_BESIDE * footage.width * footage.height else own)
     return replace(mark, box=box, mask=mask)
+
+
+def _crisp(likely: np.ndarray, certain: np.ndarray) -> np.ndarray:
+    """Without the groups of pixels that the network is far less certain of than of others; all bool (h, w)."""
+    count, labels = cv2.connectedComponents(dilate(likely, GAP).view(np.uint8))
+    pixels, sure = (np.bincount(labels[where], minlength=count) for where in (likely, likely & certain))
+    shares = sure / np.maximum(pixels, 1)
+    return np.asarray(likely & (shares >= LESS_CERTAIN * shares.max())[labels])
 
 
 def _with_halo(view: View, pixels: np.ndarray) -> np.ndarray:

@@ -17,13 +17,12 @@ from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.marks.presence import Pattern, exact_frames, present_samples, shares_of
 from vidinpaint.detection.marks.sampling import Samples
 from vidinpaint.detection.marks.statistics import Gradients, compressed, gradient
-from vidinpaint.detection.marks.view import GAP, LIKELY, View, view_in, view_of
+from vidinpaint.detection.marks.view import CERTAIN, GAP, LIKELY, View, view_in, view_of
 from vidinpaint.detection.marks.written import is_in_corner
 from vidinpaint.detection.text.overlay import is_placed as is_subtitle
 from vidinpaint.marks.statistics import LUMA
 from vidinpaint.numerics.morphology import bounding_box, dilate, parts_at
 
-CERTAIN = 0.99  # probability
 CRISP = 0.25  # of the likely pixels of a mark are certain, at least
 CRISP_EMBLEM = 0.6  # the same of one that is not as long as a word: a piece of litter had .31, an icon .87
 LONG = 1.7  # the width of a word over its height, at least; it may be tilted

@@ -11,7 +11,7 @@ from vidinpaint.marks.matte import Matte, find_matte
 from vidinpaint.marks.statistics import statistics
 
 FRAMES = 12  # that are looked at
-SURE, LIKELY = 0.9, 0.5  # probabilities
+CERTAIN, SURE, LIKELY = 0.99, 0.9, 0.5  # probabilities
 GAP = 6  # pixels: half of the space between the parts of one mark
 
 

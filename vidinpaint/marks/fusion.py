@@ -1,6 +1,6 @@
 """`fuse`: inpainted and un-blended pixels, averaged with weights by their variances.
 
-The variance of un-blended pixels is told by `restoration.restore`; that of propagated and synthesised ones is not
+`restoration.restore` estimates the variance of un-blended pixels; that of propagated and synthesised ones is not
 known. But the mean square of the difference of the two, over a small neighbourhood, holds both.
 """
 

@@ -21,7 +21,7 @@ class View:
 
     box        in pixels of the clip
     factor     by which the others are smaller, h x w pixels
-    matte      what the network tells
+    matte      the network's result
     mean       float32 (h, w, 3): of the frames, RGB in [0, 1]
     deviation  float32 (h, w): the standard deviation of their luma
     """

@@ -23,7 +23,7 @@ GLYPHS = Weights(
 
 STRIDE = 16  # the network halves its input four times
 TALLEST = 64  # pixels: larger lines are scaled down to it
-FRAMES = 12  # that the network for mattes is told of, at most
+FRAMES = 12  # largest number of frames from which the input of the network for mattes is computed
 REACH = 0.35  # how far beyond the line's own box it looks, in heights of the line
 LEVELS, DEVIATIONS, CHANGES = 64.0, (40.0, 16.0), (100.0, 40.0)
 """Grey levels: divisors of the inputs; of deviations and changes, also the largest value that counts."""
@@ -54,7 +54,7 @@ class GlyphNetwork:
         return _placed(found, seen, inside.shape)
 
     def as_mark(self, frames: np.ndarray, inside: np.ndarray, height: int) -> np.ndarray:
-        """The same as the network for mattes tells it, of frames uint8 (n, h, w) that show the line fully.
+        """The same probability from the network for mattes, for frames uint8 (n, h, w) that show the line fully.
 
         It is not misled by the line before or after, and knows shaded boxes better; soft shadows it knows less well.
         """

@@ -8,7 +8,7 @@ import numpy as np
 from vidinpaint.core.window import Box
 from vidinpaint.masks.masks import Masks
 
-SAME = 0.85  # of the union of masks, that each must hold: a mark may be found as text, too, for a slightly other time
+SAME = 0.85  # of the union of masks, that each must hold: a mark may be found as text, too, at nearly the same times
 
 
 @dataclass(frozen=True, eq=False)

@@ -27,9 +27,7 @@ SHADED_AS_MARK, SHADED_IF_CERTAIN = 0.7, 0.25
 """The same beyond the outline: by the network for mattes; and by either, if the box has come and gone with the line."""
 PINHOLE = 0.12  # heights of a line: strokes in a smaller hole of its mask belong to it; their colour would spread
 OUTLINE = 3  # pixels
-AS_MARK = (
-    0.25  # weight of the network for mattes: on 36 clips a fifth less was masked beside the text, and no less of it
-)
+AS_MARK = 0.25  # weight of the network for mattes, which rejects what only looks like a part of the line
 SLACK = 0.15  # by which a line may exceed its box, in heights of the box
 
 

@@ -228,7 +228,7 @@ class FileWriter:
 
 
 def hash_planes(clip: Clip) -> str:
-    """sha256 of the CRC-32 of each plane of each frame: it tells changes as surely, in a fifth of the time."""
+    """sha256 of the CRC-32 of each plane of each frame: quick, and enough to notice accidental changes."""
     sums = [zlib.crc32(np.ascontiguousarray(frame).data) for plane in clip.planes for frame in plane]
     return hashlib.sha256(np.array(sums, "<u4").data).hexdigest()
 

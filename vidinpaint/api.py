@@ -199,7 +199,8 @@ def detect(
     clip       path of a video file, or of a folder of frames
     output     where masks are written: a folder of PNG images, one per frame, 255 = inpaint; or a video with the suffix
                .mkv, .mov, .avi or .nut (FFV1). Beside it, files of the same name ending in .json (boxes, times, text,
-               confidence) and .jpg (a contact sheet of the masks). Default: None, nothing is written
+               confidence) and .jpg (a contact sheet of the masks, with the colour and the opacity of each
+               half-transparent mark, and how well that is known). Default: None, nothing is written
     what       masks that search the clip, separated by commas, or one with its settings, such as "text:lower@3-12".
                Default: "text,mark"
     start      seconds, as a player shows the time, at which the search begins. Default: None, at once
@@ -284,9 +285,8 @@ def estimate_mark(
     from vidinpaint.execution.estimate_template import estimate_template
 
     several = [clips] if isinstance(clips, (str, Path)) else clips
-    return estimate_template(
-        several, output, mask, overwrite=overwrite, strict=strict, progress=progress or SilentProgress()
-    )
+    marked = [(clip, mask) for clip in several]
+    return estimate_template(marked, output, overwrite=overwrite, strict=strict, progress=progress or SilentProgress())
 
 
 def evaluate(

@@ -1,6 +1,7 @@
 """`vidinpaint.detect`: the masks go back into `inpaint`; a list and a contact sheet lie beside them."""
 
 import json
+from dataclasses import dataclass
 from pathlib import Path
 
 import cv2
@@ -9,11 +10,18 @@ import pytest
 
 import vidinpaint
 from tests.detection.text.subtitles import background, blend, text_layer
+from tests.marks.scene import blended, mark, moving
 from tests.stages.test_detect import White
 from vidinpaint.core.errors import MaskError, OutputError, SettingError
+from vidinpaint.core.window import Box
+from vidinpaint.detection.detection import Detection, trimmed
+from vidinpaint.detection.footage import Footage
 from vidinpaint.execution import detect as module
+from vidinpaint.masks.sources.interface import DetectingSource
 from vidinpaint.masks.sources.text import Text
 from vidinpaint.masks.specs import MaskSpec
+from vidinpaint.numerics.morphology import dilate
+from vidinpaint.reporting.contact_sheet import Tile
 
 
 @pytest.fixture(autouse=True)
@@ -63,6 +71,37 @@ def test_lines_of_text_are_read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch)
     (line,) = json.loads((tmp_path / "masks.json").read_text(encoding="utf-8"))["detections"]
     assert line["text"].replace(" ", "").startswith("Wherewereyou")
     assert found.lines[0].endswith(repr(line["text"]))
+
+
+@dataclass(frozen=True)
+class Known(DetectingSource):
+    """Finds the mark of `tests.marks.scene`."""
+
+    def detect(self, footage: Footage) -> list[Detection]:
+        place = trimmed(Box(0, 0, footage.width, footage.height), dilate(mark(0.5).alpha > 0.02, 1))
+        return [Detection("mark", 0, len(footage), *place, 1.0)]
+
+
+def test_the_sheet_shows_the_estimated_mark(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    shown: list[Tile] = []
+    monkeypatch.setattr(module, "parse_mask", lambda text: MaskSpec(Known()))
+    monkeypatch.setattr(module, "_write_sheet", lambda file, tiles: shown.extend(tiles))
+    (tmp_path / "clip").mkdir()
+    for t, frame in enumerate(blended(moving(16, 1), mark(0.5))):
+        cv2.imwrite(str(tmp_path / "clip" / f"{t:03d}.png"), np.rint(frame * 255).astype(np.uint8))
+    vidinpaint.detect(tmp_path / "clip", tmp_path / "masks", what="mark")
+    assert [tile.label.split()[0] for tile in shown] == ["mark,", "mask,", "colour", "opacity", "confidence"]
+    colour, opacity = (np.quantile(tile.image, 0.95) / 255 for tile in shown[2:4])
+    assert opacity == pytest.approx(0.5, abs=0.06)
+    assert colour == pytest.approx(0.75, abs=0.06)  # white over grey
+
+
+def test_a_search_by_strokes_says_that_it_is_worse(clip: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.undo()
+    assert vidinpaint.detect(clip, what="text").notes == []
+    (note,) = vidinpaint.detect(clip, what="text:method=strokes").notes
+    assert "worse" in note
+    assert note in vidinpaint.inpaint(clip, "text:method=strokes", tmp_path / "clean").notes
 
 
 def test_masks_have_the_numbers_of_their_frames(clip: Path, tmp_path: Path) -> None:

@@ -10,6 +10,7 @@ import pytest
 import vidinpaint
 from tests.marks.scene import H, W, blended, mark, moving, still
 from tests.scenes import psnr
+from vidinpaint.cli import main
 from vidinpaint.core.errors import MaskError, OutputError
 from vidinpaint.marks.template_file import Place, read_template
 
@@ -104,3 +105,29 @@ def test_a_known_mark_is_un_blended_on_a_still_clip(tmp_path: Path) -> None:
         clean = np.stack([frame.to_ndarray(format="rgb24") for frame in container.decode(video=0)]) / 255
     where = np.broadcast_to(TRUE.alpha > 0.02, clean.shape[:3])
     assert psnr(clean, background, where) > psnr(blended(background, TRUE), background, where) + 10
+
+
+def test_a_batch_shares_one_estimate_and_keeps_it_for_later_runs(tmp_path: Path) -> None:
+    _write(tmp_path / "a.mp4", blended(moving(16, 2), TRUE))
+    (tmp_path / "damaged.mp4").write_bytes(b"no clip")
+    out = tmp_path / "out"
+    command = ["batch", str(tmp_path / "*.mp4"), "--pipeline", "watermark_removal", "--share-mark", "--mask", BOX]
+    command += ["--name", "{stem}.mkv", "--codec", "ffv1", "--workers", "1", "-o", str(out)]
+    _write(tmp_path / "still.mp4", blended(still(16, 1), TRUE))
+    assert main(command) == 4  # for the damaged clip
+    assert _error(out / ".vidinpaint" / "mark.png", TRUE.alpha > 0.2) < 0.04
+    with av.open(str(out / "still.mkv")) as container:
+        clean = np.stack([frame.to_ndarray(format="rgb24") for frame in container.decode(video=0)]) / 255
+    assert psnr(clean, still(16, 1), np.broadcast_to(TRUE.alpha > 0.02, clean.shape[:3])) > 30
+    (tmp_path / "damaged.mp4").unlink()
+    (tmp_path / "still.mp4").unlink()  # an estimate from the other clip alone would differ
+    assert main(command) == 0
+    assert "already done" in (out / "summary.csv").read_text()
+    assert main([*command, "--mark", str(out / ".vidinpaint" / "mark.png")]) == 2
+
+
+def test_only_a_pipeline_that_un_blends_shares_a_mark(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    _write(tmp_path / "a.mp4", moving(2, 2))
+    assert main(["batch", str(tmp_path / "*.mp4"), "--share-mark", "--mask", BOX, "-o", str(tmp_path / "out")]) == 2
+    assert "--pipeline watermark_removal" in capsys.readouterr().err
+    assert not (tmp_path / "out").exists()

@@ -25,6 +25,7 @@ if TYPE_CHECKING:
     epilog=examples(
         "vidinpaint batch 'clips/*.mp4' --mask 'masks/{stem}.png' -o out",
         "vidinpaint batch list.csv -o s3://bucket/out --runner ray --address auto --workers 64",
+        "vidinpaint batch 'clips/*.mp4' --pipeline watermark_removal --share-mark -o out",
         "vidinpaint batch list.csv -o out --plan",
         "vidinpaint batch --status out",
     ),
@@ -38,6 +39,14 @@ if TYPE_CHECKING:
     "{stem} and {name} are replaced by those of the clip. May be repeated."
 )
 @method_options()
+@cloup.option_group(
+    "Marks",
+    cloup.option(
+        "--share-mark", is_flag=True,
+        help="Estimate one mark from up to eight of the clips, and remove it from all as --mark does. Needs the "
+        "pipeline watermark_removal.",
+    ),
+)  # fmt: skip
 @cloup.option_group(
     "Output",
     take("output", metavar="DIR", shell_complete=folders, help="The folder for the results, a path or a URL."),
@@ -150,6 +159,7 @@ def _arguments(**options: Any) -> tuple["Defaults", "WorkerOptions"]:
         overwrite=options["overwrite"],
         strict=options["strict"],
         shared=options["shared"],
+        share_mark=options["share_mark"],
     )
     workers = WorkerOptions(
         runner=options["runner"],

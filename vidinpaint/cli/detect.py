@@ -42,3 +42,5 @@ def command(clip: str, output: str | None, quiet: bool, **options: Any) -> None:
     found = detect(clip, output, progress=SilentProgress() if quiet else ProgressBar(), **options)
     if not quiet:
         say("\n".join(found.lines) or f"found nothing ({options['what']})", sys.stdout)
+        for note in found.notes:
+            say(f"note: {note}", sys.stderr)

@@ -13,17 +13,19 @@ from vidinpaint.core.errors import MaskError, SettingError
 from vidinpaint.core.progress import Progress, SilentProgress
 from vidinpaint.core.report import write_text
 from vidinpaint.core.times import parse_rate
-from vidinpaint.detection.detection import Detection, draw
-from vidinpaint.detection.footage import Footage
+from vidinpaint.detection.detection import Detection, Detections, draw
 from vidinpaint.detection.text.reading import read_lines
+from vidinpaint.marks.placed import Marks
 from vidinpaint.masks.layers import source_of
 from vidinpaint.masks.sources.interface import CHUNK, DetectingSource
 from vidinpaint.masks.sources.track import Track
 from vidinpaint.masks.specs import MaskSpec, parse_mask
 from vidinpaint.planning.timeline import Timeline
-from vidinpaint.reporting.contact_sheet import contact_sheet
+from vidinpaint.reporting.contact_sheet import Tile, contact_sheet
 from vidinpaint.reporting.detected import detection_lines, detection_list, detection_tiles
 from vidinpaint.stages.detect import Detect
+from vidinpaint.stages.marks import EstimateMarks
+from vidinpaint.stages.mask import OpenMasks
 from vidinpaint.stages.scan import Scan
 from vidinpaint.video.atomic_output import atomic_output, check_output
 from vidinpaint.video.containers.muxing_errors import output_errors
@@ -40,10 +42,12 @@ class Found:
 
     detections  in the order in which they appear
     lines       one line of text for each
+    notes       what else users should know of the search, one line each
     """
 
     detections: list[Detection]
     lines: list[str]
+    notes: list[str]
 
 
 def search(
@@ -67,13 +71,15 @@ def search(
                 _check_place(masks, reader, overwrite)
             timeline = Scan()(reader, progress)
             footage = open_footage(reader, timeline.pts, timeline.shots, lambda _: None)
-            found = Detect()(reader, specs, timeline, progress).all
+            detections = Detect()(reader, specs, timeline, progress)
             progress.begin("read text", None)
-            found = read_lines(footage, found)
+            found = read_lines(footage, detections.all)
             if masks:
                 progress.begin("write masks", len(timeline))
-                _write(masks, reader, timeline, footage, found, progress)
-            return Found(found, detection_lines(found, _shown_times(reader, timeline)))
+                _write(masks, reader, timeline, found, progress)
+                marks = _estimated_marks(reader, specs, timeline, detections, progress)
+                _write_sheet(_beside(masks)[1], detection_tiles(found, footage.rgb, marks, reader.info))
+            return Found(found, detection_lines(found, _shown_times(reader, timeline)), _caveats(specs))
     finally:
         progress.end()
 
@@ -96,6 +102,10 @@ def tracking_specs(objects: Sequence[str], tracker: str) -> list[MaskSpec]:
     return [MaskSpec(Track(keys=one, tracker=tracker)) for one in objects]
 
 
+def _caveats(specs: Sequence[MaskSpec]) -> list[str]:
+    return [line for spec in specs if isinstance(spec.source, DetectingSource) for line in spec.source.caveats()]
+
+
 def _check_place(masks: Path, reader: Reader, overwrite: bool) -> None:
     suffix = masks.suffix.lower()
     if suffix and suffix not in MASK_SUFFIXES:
@@ -111,9 +121,7 @@ def _beside(masks: Path) -> tuple[Path, Path]:
     return base.with_name(f"{base.name}.json"), base.with_name(f"{base.name}.jpg")
 
 
-def _write(
-    masks: Path, reader: Reader, timeline: Timeline, footage: Footage, found: list[Detection], progress: Progress
-) -> None:
+def _write(masks: Path, reader: Reader, timeline: Timeline, found: list[Detection], progress: Progress) -> None:
     width, height = reader.info.shown_size
 
     def drawn() -> Iterator[np.ndarray]:
@@ -128,10 +136,22 @@ def _write(
         else:
             temporary.mkdir()
             write_mask_folder(temporary, drawn(), _frame_names(reader, timeline))
-    list_file, sheet_file = _beside(masks)
     values = detection_list(found, _shown_times(reader, timeline), width, height)
-    write_text(list_file, json.dumps(values, indent=1, ensure_ascii=False) + "\n")
-    if tiles := detection_tiles(found, footage.rgb):
+    write_text(_beside(masks)[0], json.dumps(values, indent=1, ensure_ascii=False) + "\n")
+
+
+def _estimated_marks(
+    reader: Reader, specs: Sequence[MaskSpec], timeline: Timeline, detections: Detections, progress: Progress
+) -> Marks:
+    """The marks among the detections, as the pipeline watermark_removal estimates them."""
+    if not any(one.kind == "mark" for one in detections.all):
+        return Marks()
+    masks = OpenMasks()(reader, specs, timeline, detections)
+    return EstimateMarks()(reader, masks, detections, timeline, progress)
+
+
+def _write_sheet(sheet_file: Path, tiles: list[Tile]) -> None:
+    if tiles:
         sheet = cv2.cvtColor(contact_sheet(tiles), cv2.COLOR_RGB2BGR)
         with output_errors(sheet_file):
             sheet_file.write_bytes(cv2.imencode(".jpg", sheet, [cv2.IMWRITE_JPEG_QUALITY, JPEG_QUALITY])[1].tobytes())

@@ -56,21 +56,20 @@ class EstimatedTemplate:
 
 
 def estimate_template(
-    clips: Sequence[str | Path],
+    clips: Sequence[tuple[str | Path, MaskLike]],
     output: str | Path,
-    mask: MaskLike,
     *,
     overwrite: bool,
     strict: bool,
     progress: Progress,
 ) -> EstimatedTemplate:
-    """See `vidinpaint.api.estimate_mark`."""
+    """See `vidinpaint.api.estimate_mark`; each clip comes with its own mask."""
     path = Path(output)
     check_output(path, "", overwrite)
     with ExitStack() as stack:
-        readers = [stack.enter_context(open_reader(clip, strict=strict)) for clip in clips]
+        readers = [(stack.enter_context(open_reader(clip, strict=strict)), mask) for clip, mask in clips]
         try:
-            shows = [one for reader in readers for one in _marked(reader, mask, progress)]
+            shows = [one for reader, mask in readers for one in _marked(reader, mask, progress)]
         finally:
             progress.end()
         if not shows:

@@ -8,8 +8,11 @@ import numpy as np
 
 from vidinpaint.core.window import Box
 from vidinpaint.detection.detection import Detection
+from vidinpaint.marks.placed import Marks, PlacedMark
 from vidinpaint.reporting.contact_sheet import MARK, Tile, rgb8
+from vidinpaint.reporting.mark_pictures import mark_pictures
 from vidinpaint.tracking.detections import PART_OF_BOX
+from vidinpaint.video.info import VideoInfo
 
 MAX_TILES = 60  # of a contact sheet; the list has all
 MARGIN = 24  # pixels around a mask that a tile shows
@@ -47,10 +50,13 @@ def detection_lines(found: Sequence[Detection], times: Sequence[Fraction]) -> li
     return lines
 
 
-def detection_tiles(found: Sequence[Detection], read: Callable[[int, int], np.ndarray]) -> list[Tile]:
+def detection_tiles(
+    found: Sequence[Detection], read: Callable[[int, int], np.ndarray], marks: Marks, info: VideoInfo
+) -> list[Tile]:
     """Tiles for a contact sheet: the surroundings of each mask in its middle frame, as they are and with the mask.
 
     read   read(start, stop): uint8 (stop - start, H, W, 3) RGB
+    marks  those of the clip that `info` describes; the pictures of each follow the tiles of its mask
     """
     tiles = []
     for one in found[:MAX_TILES]:
@@ -69,7 +75,24 @@ def detection_tiles(found: Sequence[Detection], read: Callable[[int, int], np.nd
         part = image[region.slices].copy()
         tiles.append(Tile(f"{one.kind}, frames {one.start} to {one.stop - 1}", part))
         tiles.append(Tile(f"mask, confidence {one.confidence:.2f}", _tinted(part, mask, (x - left, y - top))))
+        if one.kind == "mark":
+            tiles += _estimate(one, marks.in_frames(frame, frame + 1), info) or [_not_estimated(mask)]
     return tiles
+
+
+def _estimate(one: Detection, marks: Sequence[PlacedMark], info: VideoInfo) -> list[Tile]:
+    """The pictures of the half-transparent marks in the mask of a detection."""
+    tiles = []
+    for mark in marks:
+        if mark.confidence and one.box.overlaps(info.turn.box(mark.box, info.width, info.height)):
+            values = {"opacity": f" {mark.opacity:.2f}", "confidence": f" {mark.confidence:.2f} in the opacity"}
+            pictures = mark_pictures(mark, info.turn)
+            tiles += [Tile(name + values.get(name, " over grey"), picture) for name, picture in pictures.items()]
+    return tiles
+
+
+def _not_estimated(mask: np.ndarray) -> Tile:
+    return Tile("opaque, or of unknown opacity: inpainted", rgb8(mask.astype(np.float32)))
 
 
 def _moments(one: Detection, read: Callable[[int, int], np.ndarray]) -> list[Tile]:

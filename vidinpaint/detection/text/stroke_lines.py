@@ -8,6 +8,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.core.window import Box
+from vidinpaint.detection.text.linking import SHARED, share
 from vidinpaint.detection.text.probability_map import Found
 
 CONTRAST = 48  # grey levels of a stroke against what is around it
@@ -33,8 +34,17 @@ def stroke_lines(picture: np.ndarray) -> list[Found]:
         lines += _rows(_letters(strokes, height))
     return [
         Found(line.expanded(round(MARGIN * line.height), round(MARGIN * line.height), width, height), SCORE)
-        for line in sorted(lines, key=lambda line: (line.y, line.x))
+        for line in sorted(_once(lines), key=lambda line: (line.y, line.x))
     ]
+
+
+def _once(lines: list[Box]) -> list[Box]:
+    """The widest of the boxes of each line: outlined letters are found by their light and by their dark strokes."""
+    kept: list[Box] = []
+    for line in sorted(lines, key=lambda line: -line.width):
+        if all(share(line, other) < SHARED for other in kept):
+            kept.append(line)
+    return kept
 
 
 def _letters(strokes: np.ndarray, height: int) -> list[Box]:

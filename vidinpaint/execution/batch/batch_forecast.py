@@ -8,6 +8,7 @@ from vidinpaint.core.errors import BatchError, WorkerError
 from vidinpaint.execution.batch.batch_run import rows_of
 from vidinpaint.execution.batch.forecast import Forecast
 from vidinpaint.execution.batch.layout import Layout
+from vidinpaint.execution.batch.shared_mark import with_shared_mark
 from vidinpaint.execution.batch.validation import BatchEntry, Defaults, validated_jobs
 from vidinpaint.execution.jobs.job import Job
 from vidinpaint.execution.jobs.worker_options import WorkerOptions, open_pool
@@ -58,7 +59,8 @@ def forecast_batch(
 
     show   called with one line per clip, as soon as it is planned
     """
-    entries = validated_jobs(rows_of(source), Layout(folder), defaults, source)
+    layout = Layout(folder)
+    entries = validated_jobs(rows_of(source), layout, with_shared_mark(defaults, layout), source)
     jobs = [entry.job for entry in entries]
     clips: dict[int, Forecast] = {}
     with open_pool(workers, jobs, FORECASTER) as (pool, counts):

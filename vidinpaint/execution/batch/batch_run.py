@@ -9,9 +9,11 @@ from pathlib import Path
 from typing import Any
 
 from vidinpaint.core.errors import BatchError, ClipError, SettingError, StorageError
+from vidinpaint.core.progress import ProgressBar, SilentProgress
 from vidinpaint.execution.batch.event_log import EventLog
 from vidinpaint.execution.batch.layout import Layout
 from vidinpaint.execution.batch.rows import MANIFESTS, Row, read_rows
+from vidinpaint.execution.batch.shared_mark import check_sharing, estimate_shared_mark, with_shared_mark
 from vidinpaint.execution.batch.summary import Line, to_csv, to_html, totals
 from vidinpaint.execution.batch.validation import BatchEntry, Defaults, validated_jobs
 from vidinpaint.execution.jobs.job_state import JobState
@@ -86,9 +88,15 @@ def run_batch(
     if not layout.place.strip():
         raise SettingError("a folder for the results", "none", "Name one with -o.")
     entries = validated_jobs(rows, layout, defaults, source)
+    jobs = [entry.job for entry in entries]
+    if defaults.share_mark:
+        check_sharing(jobs)
     layout.make()  # a list with mistakes leaves no folder behind
     clear_abandoned()
     with layout.lock():
+        if defaults.share_mark:
+            estimate_shared_mark(jobs, layout, SilentProgress() if quiet else ProgressBar())
+            entries = validated_jobs(rows, layout, with_shared_mark(defaults, layout), source)
         names = [entry.name for entry in entries]
         with closing(EventLog(layout.hidden(), names, quiet, events)) as event_log:
             return _run(entries, layout, source, workers, event_log)

@@ -5,6 +5,7 @@ FOLDER/summary.html, summary.csv  the outcome of every clip
 FOLDER/.vidinpaint/lock           held while the batch runs
 FOLDER/.vidinpaint/batch.json     the clips of the batch
 FOLDER/.vidinpaint/events.jsonl   events, one per line
+FOLDER/.vidinpaint/mark.png       the mark that all clips share, if they do
 FOLDER/.vidinpaint/clips/ID/      finished windows of a clip; removed once its result is complete
 FOLDER/.vidinpaint/done/ID.json   what a result was made from, and its report
 """
@@ -22,6 +23,7 @@ from vidinpaint.execution.storage.locks import locked
 from vidinpaint.execution.storage.places import exists, is_url, join
 
 HIDDEN = ".vidinpaint"
+MARK_FILE = "mark.png"
 
 
 @dataclass(frozen=True)
@@ -34,6 +36,10 @@ class Layout:
     def root(self) -> str:
         """The folder outside of which nothing may be written; empty for a URL, where there are no links."""
         return "" if is_url(self.place) else str(Path(self.place).absolute())
+
+    @property
+    def mark(self) -> str:
+        return join(self._base, f"{HIDDEN}/{MARK_FILE}")
 
     def output(self, name: str) -> str:
         return join(self._base, name)

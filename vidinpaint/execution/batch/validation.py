@@ -37,11 +37,12 @@ CONCURRENT_CHECKS = 16  # rows; checking a place in an object store is mostly wa
 class Defaults:
     """Values for rows that do not give their own; paths are relative to the current folder.
 
-    options    values by the names of `vidinpaint.execution.options.OPTION_SETTINGS`
-    name       name of each output, with {stem} and {name} of the clip; empty: the name of the clip
-    overwrite  whether results may replace files that do not belong to the batch
-    strict     whether clips that are damaged or cut off are refused
-    shared     folder for `vidinpaint.execution.jobs.shared_results`; empty for none
+    options     values by the names of `vidinpaint.execution.options.OPTION_SETTINGS`
+    name        name of each output, with {stem} and {name} of the clip; empty: the name of the clip
+    overwrite   whether results may replace files that do not belong to the batch
+    strict      whether clips that are damaged or cut off are refused
+    shared      folder for `vidinpaint.execution.jobs.shared_results`; empty for none
+    share_mark  whether one mark is estimated for all clips, see `vidinpaint.execution.batch.shared_mark`
     """
 
     masks: Sequence[str] = ()
@@ -53,6 +54,7 @@ class Defaults:
     overwrite: bool = False
     strict: bool = False
     shared: str = ""
+    share_mark: bool = False
 
 
 @dataclass(frozen=True)

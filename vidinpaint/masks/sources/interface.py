@@ -138,6 +138,10 @@ class DetectingSource(MaskSource):
     def detect(self, footage: Footage) -> list[Detection]:
         """What is to be inpainted, in the order in which it appears; an empty list if nothing is found."""
 
+    def caveats(self) -> list[str]:
+        """What users should know of a search with these settings, one line each. Default: nothing."""
+        return []
+
     def open(self, clip: TargetClip) -> ReadMasks:
         """See `MaskSource`."""
         if clip.detections is None:
@@ -145,7 +149,8 @@ class DetectingSource(MaskSource):
             raise MaskError("a mask that does not search the clip", clip.name, remedy)
         found, height, width = clip.detections, clip.size.height, clip.size.width
         what = {0: "nothing", 1: "one thing to remove"}.get(len(found), f"{len(found)} things to remove")
-        clip.note(f"{clip.name} has found {what}")
+        for line in (f"{clip.name} has found {what}", *self.caveats()):
+            clip.note(line)
         return lambda start, stop: draw(found, start, stop, height, width)
 
 

@@ -17,6 +17,11 @@ from vidinpaint.detection.text.wording import Wording
 from vidinpaint.masks.sources.interface import DetectingSource
 from vidinpaint.weights.catalogue import Learned, Weights, find
 
+BY_STROKES = (
+    "text was searched for by its strokes, which is worse than the network: faint lines are missed, and rows of "
+    "windows or leaves may be taken for text; look at the masks, or leave out method=strokes"
+)
+
 
 @dataclass(frozen=True)
 class Text(DetectingSource, Learned):
@@ -68,6 +73,10 @@ class Text(DetectingSource, Learned):
         only, without = Area.parse(self.area, "text.area"), Area.parse(self.keep, "text.keep")
         found = find_text(footage, self.finder(), only, without, self.scene)
         return self._matching(read_lines(footage, found)) if self.matching or self.keep_matching else found
+
+    def caveats(self) -> list[str]:
+        """See `DetectingSource`."""
+        return [BY_STROKES] if self.method == "strokes" else []
 
     def _matching(self, lines: list[Detection]) -> list[Detection]:
         """Those lines that count by what they say."""

@@ -27,7 +27,7 @@ from vidinpaint.detection.marks.candidates import (
 )
 from vidinpaint.detection.marks.coloured import coloured_parts
 from vidinpaint.detection.marks.confirmation import confirmed
-from vidinpaint.detection.marks.lingering import with_rest
+from vidinpaint.detection.marks.lingering import lingering
 from vidinpaint.detection.marks.outline import HALO, outline
 from vidinpaint.detection.marks.passing import passing_candidates, what_passes, without_hidden
 from vidinpaint.detection.marks.presence import ALIKE, Pattern, exact_frames, present_samples, shares_of
@@ -60,6 +60,7 @@ def find_marks(footage: Footage, find_lines: FindLines) -> list[Detection]:
     """
     samples = take_samples(footage)
     found = _confirmed(footage, _steady_marks(footage, samples, find_lines))
+    found += [rest for mark in found for rest in lingering(footage, mark)]
     found += _confirmed(footage, recognised_marks(footage, samples, found))
     return sorted(found, key=lambda one: (one.start, one.box))
 
@@ -129,7 +130,7 @@ def _found(
             shift = samples.factor * (other.box.x - candidate.box.x), samples.factor * (other.box.y - candidate.box.y)
             found = [one for one in found if not any(one is old for old in known)]
             found += [completed(one, original, shift, footage.height, footage.width) for one in known + new]
-    return sorted((with_rest(footage, one) for one in found), key=lambda one: (one.start, one.box))
+    return sorted(found, key=lambda one: (one.start, one.box))
 
 
 def _blocks_of(samples: Samples, mark: Detection) -> np.ndarray:

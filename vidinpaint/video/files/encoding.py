@@ -25,6 +25,8 @@ _KEY_FRAMES = 24  # frames from one key frame to the next, of a file that is to 
 _PARAMETERS = {"h264": "x264-params", "hevc": "x265-params"}
 """The option with the parameters of x264 and x265 that FFmpeg has no option for."""
 _THREADS = 8  # constant, because x264's result depends on it and a clip may be encoded on several machines
+_REPEATABLE = "cpu-independent=1"
+"""Without it, x264's result on processors with AVX-512 depends on what the memory held before."""
 _PACKED_EQUIVALENTS = {"gbrp": "bgr0", "gbrap": "bgra"}  # FFV1 accepts 8-bit RGB only in these formats; same samples
 
 
@@ -64,7 +66,7 @@ class Encoding(Settings):
         quality = {"crf": str(self.crf)}
         codec_options = {
             # threads for slices of a frame, PyAV's default, cost up to 18 % of the size, most in short segments
-            "h264": quality | {"preset": self.preset, "thread_type": "frame"},
+            "h264": quality | {"preset": self.preset, "thread_type": "frame", "x264-params": _REPEATABLE},
             "hevc": quality | {"preset": self.preset, "x265-params": "log-level=none:open-gop=0:repeat-headers=0"},
             # FFmpeg chooses the number of slices: for some odd sizes it rejects a given one
             "ffv1": {"level": "3", "slicecrc": "1", "g": "1"},

@@ -56,3 +56,12 @@ def test_frames_to_measure() -> None:
     assert len(few) == 12
     assert (few[0], few[-1]) == (10, 39)
     assert 20 not in few
+
+
+def test_one_strong_line_along_a_mask_is_no_outline() -> None:
+    frames = pan(T, H, W, 1.0) * np.float32(0.2)
+    frames[:, 40:] += np.float32(0.8)  # a horizon
+    frames = np.stack([cv2.GaussianBlur(frame, (0, 0), 1.0) for frame in frames])
+    masks = np.zeros((T, H, W), bool)
+    masks[:, 40:100, 60:100] = True
+    assert fringe_width(list(frames), masks) == 0

@@ -1,10 +1,12 @@
 """`fringe_width`: how far an object reaches past its mask, into the fringe of mixed colours around it.
 
-A fringe that is propagated under the mask shows as a ghost of what was removed. Two measures find it. First, the edge
+A fringe that is propagated under the mask shows as a ghost of what was removed. Three measures find it. First, the edge
 of the object runs along the border of the mask, so that the frame changes more across the border than along it; around
 generous masks, or masks placed anywhere, both changes are alike (ratios of 0.6 to 1.5 in the development clips, 2.4 in
 the first pixel around tight outlines of people). Second, the colour of the pixel beside the border lies between those
-inside and outside, which it does not beside a box of uniform colour. Only here are the pixels under a mask read.
+inside and outside, which it does not beside a box of uniform colour. Third, the first measure holds all around
+the mask, also if strong and faint edges count alike: one strong line of the scene may run along a mask by chance. Only
+here are the pixels under a mask read.
 """
 
 from collections.abc import Sequence
@@ -16,6 +18,10 @@ MAX_WIDTH = 5  # pixels of fringe
 MAX_DISTANCE = 14  # pixels from the mask within which the frame is compared
 MIN_EDGE = 1.5  # a fringe has at least this ratio of change across to along the border, relative to farther out
 MIN_MIXTURE = 0.14  # and at least this share of the inner colour in the pixel beside the border
+MIN_ALL_AROUND = 1.55
+"""The ratio of `MIN_EDGE` where all edges count alike: 1.6 to 3.7 around seven objects, also with a pixel of margin; at
+most 1.54 around 160 imposed masks, of which the other measures took five for outlines."""
+NOISE = 2 / 255  # change per pixel below which an edge counts less
 MAX_FRAMES = 12  # frames that are measured
 
 
@@ -31,16 +37,22 @@ def fringe_width(frames: Sequence[np.ndarray], masks: np.ndarray | Sequence[np.n
     frames  float32 (H, W, 3) in [0, 1], one for each mask
     masks   bool (T, H, W), True = inpaint
     """
-    across, along, mixture = np.zeros(MAX_DISTANCE), np.zeros(MAX_DISTANCE), np.zeros(2)
+    gradients, mixture = np.zeros((4, MAX_DISTANCE)), np.zeros(2)
     for frame, mask in zip(frames, masks):
         if mask.any() and not mask.all():
             border = _Border.of(frame, mask)
-            border.add_gradients(across, along)
+            gradients += border.gradients()
             mixture += border.mixture()
-    ratio = across / np.maximum(along, 1e-6)
-    edges = ratio[:MAX_WIDTH] > MIN_EDGE * max(float(ratio[MAX_WIDTH + 1 :].mean()), 0.5)
+    edges = _ratio(*gradients[:2]) > MIN_EDGE
     width = MAX_WIDTH if edges.all() else int(np.argmin(edges))
-    return width + 1 if width and mixture[0] > MIN_MIXTURE * mixture[1] else 0
+    all_around = _ratio(*gradients[2:])[0] > MIN_ALL_AROUND
+    return width + 1 if width and all_around and mixture[0] > MIN_MIXTURE * mixture[1] else 0
+
+
+def _ratio(across: np.ndarray, along: np.ndarray) -> np.ndarray:
+    """float64 (MAX_WIDTH,): change across to along the border near it, relative to that farther out."""
+    ratio = across / np.maximum(along, 1e-6)
+    return np.asarray(ratio[:MAX_WIDTH] / max(float(ratio[MAX_WIDTH + 1 :].mean()), 0.5))
 
 
 class _Border:
@@ -58,14 +70,16 @@ class _Border:
         region = (slice(y, y + height), slice(x, x + width))
         return cls(frame[region], outside[region] - inside[region])
 
-    def add_gradients(self, across: np.ndarray, along: np.ndarray) -> None:
-        """Add the sums of gradients across and along the border, by distance in pixels."""
-        step_x, step_y = _gradient(self.frame)
-        x, y = self.away_x[..., None], self.away_y[..., None]
+    def gradients(self) -> np.ndarray:
+        """float64 (4, MAX_DISTANCE): sums of gradients across and along the border by distance; the same as shares."""
         bins = np.ceil(self.distance - 1.5).astype(int)
         counted = (bins >= 0) & (bins < MAX_DISTANCE) & (self.distance > 0)
-        for total, step in ((across, step_x * x + step_y * y), (along, step_x * y - step_y * x)):
-            total += np.bincount(bins[counted], np.abs(step[counted]).max(-1), MAX_DISTANCE)
+        step_x, step_y = (step[counted] for step in _gradient(self.frame))
+        x, y = self.away_x[counted][:, None], self.away_y[counted][:, None]
+        across, along = np.abs(step_x * x + step_y * y).max(-1), np.abs(step_x * y - step_y * x).max(-1)
+        both = across + along + NOISE
+        values = across, along, across / both, along / both
+        return np.stack([np.bincount(bins[counted], value, MAX_DISTANCE) for value in values])
 
     def mixture(self) -> np.ndarray:
         """float64 (2,), whose quotient is the mean share of the inner colour in the pixels beside the border."""

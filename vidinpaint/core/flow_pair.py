@@ -117,7 +117,7 @@ class FirstFlow(NamedTuple):
     """Flow around the masks, and two answers to what moves under them.
 
     completed   as the pixels around the masks move, things that move by themselves included
-    background  as the plane of the background moves; the same object where there is nothing to choose
+    background  as the background moves; the same object where there is nothing to choose
     """
 
     completed: FlowPair

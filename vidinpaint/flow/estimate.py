@@ -12,6 +12,7 @@ from vidinpaint.flow.camera_compensation import compensate_camera
 from vidinpaint.flow.completion import background_planes, complete
 from vidinpaint.flow.consistency import forward_backward_error
 from vidinpaint.flow.interface import FlowMethod
+from vidinpaint.flow.parallax import with_parallax
 from vidinpaint.flow.passing_things import passing_things
 from vidinpaint.flow.planar import planar_fields
 from vidinpaint.flow.reaching_out import reaching_out
@@ -105,10 +106,10 @@ def _planes(around: FlowAround, masks: np.ndarray) -> list[np.ndarray]:
 
 
 def _alone(around: FlowAround, background: Sequence[np.ndarray], masks: np.ndarray) -> FlowPair:
-    """The flow, with that of the background's plane under the masks and around them."""
-    near = dilate(masks, 2 * NEAR)[..., None]
-    forward = np.where(near[:-1], background[0], around.forward)
-    backward = np.where(near[1:], background[1], around.backward)
+    """The flow, with that of the background under the masks and around them; background: that of its plane."""
+    near, replaced = dilate(masks, NEAR), dilate(masks, 2 * NEAR)[..., None]
+    forward = np.where(replaced[:-1], with_parallax(background[0], around.forward, near[:-1]), around.forward)
+    backward = np.where(replaced[1:], with_parallax(background[1], around.backward, near[1:]), around.backward)
     forward[around.still] = backward[around.still] = 0
     return replace(_flow_pair(forward, backward, around.still), background=True)
 

@@ -1,0 +1,43 @@
+"""`with_parallax`: the motion of a background that is not quite a plane.
+
+Its depth varies, and lenses bend it, so it moves by some tenths of a pixel more or less than its plane. Over ten frames
+that is enough to double every edge. These small differences are measured around the masks and continued under them;
+larger ones belong to something that moves by itself, such as the shadow of the object.
+"""
+
+import cv2
+import numpy as np
+
+from vidinpaint.numerics.laplace import smooth_interpolation
+from vidinpaint.numerics.morphology import dilate
+
+GRID = 4  # pixels between the samples
+MOST, MOST_SHARE = 1.0, 0.1  # pixels per frame, and share of the plane's motion, by which the background may differ
+CLEAR = 2  # samples around what moves by itself: estimates of flow spread its motion
+SIGMA = 3.0  # samples over which the differences are averaged
+
+
+def with_parallax(plane: np.ndarray, flow: np.ndarray, near: np.ndarray) -> np.ndarray:
+    """The motion of the plane, plus the differences that the background shows around the masks; a new array.
+
+    plane  float32 (P, H, W, 2), pixels per frame; where it is zero the camera rests, and there is no parallax
+    flow   float32 (P, H, W, 2), as estimated
+    near   bool (P, H, W): the masks and what lies beside them, where that is not trusted
+    """
+    samples = (slice(None), slice(None, None, GRID), slice(None, None, GRID))
+    difference = flow[samples] - plane[samples]
+    most = np.maximum(MOST, MOST_SHARE * np.linalg.norm(plane[samples], axis=-1))
+    unknown = near[samples] | dilate(np.linalg.norm(difference, axis=-1) > most, CLEAR)
+    averaged = np.stack([_averaged(field, ~hidden) for field, hidden in zip(difference, unknown)])
+    result, (height, width) = plane.copy(), plane.shape[1:3]
+    for field, parallax in zip(result, smooth_interpolation(averaged, unknown)):
+        if field.any():
+            field += cv2.resize(parallax, (width, height))
+    return result
+
+
+def _averaged(field: np.ndarray, known: np.ndarray) -> np.ndarray:
+    """float32 (h, w, 2): local means of the known samples, bool (h, w)."""
+    weight = known.astype(np.float32)
+    total = cv2.GaussianBlur(field * weight[..., None], (0, 0), SIGMA)
+    return np.asarray(total / (cv2.GaussianBlur(weight, (0, 0), SIGMA)[..., None] + np.float32(1e-3)))

@@ -1,6 +1,8 @@
 # `make demo` and `make test` do all their own set-up on a fresh machine: a virtual environment in .venv.
 PYTHON ?= python3
 BIN := .venv/bin
+# Python compiles the modules that are used, when they are.
+PIP_INSTALL := $(BIN)/python -m pip install --quiet --no-compile --editable
 # Where it is set, every program that a test starts would compile all modules again.
 unexport PYTHONDONTWRITEBYTECODE
 
@@ -25,7 +27,7 @@ lint: .venv/installed
 	$(BIN)/mypy
 	$(BIN)/lint-imports
 
-# Kernels that the tests need, while the checks above use one core; otherwise several processes compile the same ones.
+# Kernels that have changed since the installation; otherwise several processes of the tests compile the same ones.
 compile: .venv/installed
 	$(BIN)/vidinpaint warm-up --quiet
 
@@ -45,10 +47,13 @@ check: test
 
 install: .venv/installed
 
+# Unpacking torch takes minutes of one core, in which another one compiles the kernels; they need only the base. Should
+# that fail, they are compiled when they are first used.
 .venv/installed: pyproject.toml
 	$(PYTHON) -m venv .venv
 	$(BIN)/python -m pip install --quiet --upgrade pip
-	$(BIN)/python -m pip install --quiet --no-compile --editable '.[dev]'  # Python compiles what is used, when it is
+	$(PIP_INSTALL) .
+	$(BIN)/python -m vidinpaint warm-up --quiet & $(PIP_INSTALL) '.[dev]' && wait
 	touch $@
 
 bench: .venv/installed

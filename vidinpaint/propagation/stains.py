@@ -19,7 +19,6 @@ from vidinpaint.propagation.trace import find_candidates
 WIDTH = 24  # pixels beside a mask that are compared
 AVERAGED = (7, 7)  # pixels over which differences are averaged, so that grain and small errors of motion cancel out
 CHANGED = 8 / 255  # mean difference from which on a pixel is stained
-ONE_WAY = 0.9  # of the mean absolute difference: a shadow darkens all pixels, misplaced texture as many as it lightens
 PART = 8  # frames that are compared at once
 
 
@@ -47,9 +46,9 @@ def stained(pixels: np.ndarray, masks: np.ndarray, flow: FlowPair) -> np.ndarray
 
 
 def _connected(mask: np.ndarray, y: np.ndarray, x: np.ndarray, change: np.ndarray, found: np.ndarray) -> np.ndarray:
-    """bool (H, W): where the mean change is large and of one sign, in parts that touch the mask."""
+    """bool (H, W): where the mean change is large, in parts that touch the mask."""
     total, count = np.zeros((2, *mask.shape), np.float32)
     total[y, x], count[y, x] = change, found
-    mean, absolute, share = (np.abs(cv2.blur(values, AVERAGED)) for values in (total, np.abs(total), count))
-    changed = (mean > CHANGED * share) & (mean >= ONE_WAY * absolute) & (count > 0)
+    mean = cv2.blur(total, AVERAGED) / np.maximum(cv2.blur(count, AVERAGED), np.float32(1e-3))
+    changed = (np.abs(mean) > CHANGED) & (count > 0)
     return parts_at(mask, changed) & ~mask

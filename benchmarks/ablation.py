@@ -40,6 +40,7 @@ STEPS: dict[str, Step] = {
     "choice between two motions under the mask": Step(
         function="vidinpaint.stages.flow.follows_background", returns=False
     ),
+    "a second pass where flow is inconsistent": Step(("flow.passes=1",)),
     "closing seams between sources": Step(function="vidinpaint.propagation.propagate.close_seams"),
     "reference frames": Step(("reference_frames.count=1",)),
     "patches (smooth synthesis instead)": Step(("inpaint.method=harmonic", "reference_frames.method=harmonic")),

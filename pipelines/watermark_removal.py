@@ -38,7 +38,7 @@ graph = Graph(
     exposure=MatchExposure(),
     compensated=CompensateExposure(),
     at_rest=PropagateAtRest(),
-    flow=EstimateFlow(),
+    flow=EstimateFlow(passes=1),  # un-blending already stands in where the flow is doubtful
     propagated=Propagate(),
     completed=Inpaint(),
     synthesised=WeighThinParts(),

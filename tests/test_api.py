@@ -198,7 +198,7 @@ def test_feather_and_grow(moving: tuple[np.ndarray, np.ndarray]) -> None:
         ({"runner": "spark"}, SettingError, "processes, ray, serial, threads"),
         ({"settings": ["flow.presett=1"]}, SettingError, "presett.*method"),
         ({"settings": ["flo.passes=1"]}, SettingError, "Did you mean 'flow'"),
-        ({"settings": ["flow.passes=99"]}, SettingError, "1 to 4"),
+        ({"settings": ["flow.passes=99"]}, SettingError, "0 to 4"),
         ({"settings": ["plan.length=0"]}, SettingError, "length"),
         ({"codec": "mpeg9"}, SettingError, "h264"),
         ({"crf": 99}, SettingError, "crf"),

@@ -19,6 +19,7 @@ from vidinpaint.flow.downscaling import LONGEST, downscaled, downscaling_steps
 from vidinpaint.flow.estimate import Guess, first_flow, refined_flow
 from vidinpaint.flow.interface import FlowMethod
 from vidinpaint.flow.learned_completion import LearnedCompletion
+from vidinpaint.flow.second_pass import needs_second_pass
 from vidinpaint.inpainters.interface import inpaint_array
 from vidinpaint.inpainters.pde.telea import Telea
 from vidinpaint.numerics.morphology import bounding_box
@@ -36,15 +37,18 @@ AUTO, RAFT = "auto", "raft"
 class EstimateFlow(Settings):
     """Estimates flow around the mask, completes it under the mask, and can refine it on a draft of the result.
 
-    A second pass gains 0.3 to 0.7 dB where the camera moves fast, and loses up to 2 dB where it is static. `options`
-    holds the settings of each flow method by its name.
+    The background's motion alone is not refined: beside an object, a draft still shows its shadow. `options` holds the
+    settings of each flow method by its name.
     """
 
     method: str = setting("dis", "Flow method, or auto: RAFT if good weights are installed, otherwise DIS.")
     longest: int = setting(
         LONGEST, "Longer side of a frame above which flow is estimated on downscaled frames.", low=64, unit="pixels"
     )
-    passes: int = setting(1, "1: completed flow only; 2 or more: refined on a draft of the result.", low=1, high=4)
+    passes: int = setting(
+        0, "1: completed flow only; 2 or more: refined on a draft of the result; 0: 2 where the flow is inconsistent.",
+        low=0, high=4,
+    )  # fmt: skip
     options: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
     learned: bool = setting(False, "Whether a small bundled network helps to complete flow under the mask.")
     note: str = setting("", "Why this method was selected; for the report.", internal=True)
@@ -78,23 +82,30 @@ class EstimateFlow(Settings):
         frames, unknown = downscaled(at_rest.pixels, unknown, steps)
         follows = follows_object(at_rest.source != Source.ORIGINAL)
         method: FlowMethod = self._build_method(self.method).for_downscaled(steps)
-        if steps and not follows and are_strokes(unknown, clip.height >> steps):
+        strokes = not follows and are_strokes(unknown, clip.height >> steps)
+        if steps and strokes:
             method = method.for_thin_masks()
+        passes = self.passes or (1 if strokes else 0)  # what is beside letters corrects them more cheaply
         if not (at_rest.source == Source.PROPAGATED).any():
-            return self._estimate(method, frames, unknown, follows).scaled(1 << steps)
+            return self._estimate(method, frames, unknown, follows, passes).scaled(1 << steps)
         # the camera rests, and so does what is farther away
         around = _surroundings(at_rest.unfilled, steps, *unknown.shape[1:])
         region = (slice(None), *around.slices)
         near, hidden = np.ascontiguousarray(frames[region]), np.ascontiguousarray(unknown[region])
-        flow = self._estimate(method, near, hidden, follows)
+        flow = self._estimate(method, near, hidden, follows, passes)
         return flow.placed(around, *unknown.shape[1:]).scaled(1 << steps)
 
-    def _estimate(self, method: FlowMethod, frames: np.ndarray, mask: np.ndarray, follows: bool) -> FlowPair:
-        """follows: whether the mask follows an object, beside which lie its shadow and its soft edge."""
+    def _estimate(
+        self, method: FlowMethod, frames: np.ndarray, mask: np.ndarray, follows: bool, passes: int
+    ) -> FlowPair:
+        """follows: whether the mask follows an object; passes: as the setting."""
         first = first_flow(method, frames, mask, self._initial_guess(), follows)
         flow = first.background if follows_background(frames, mask, first) else first.completed
         del first  # large, and no longer needed
-        for _ in range(self.passes - 1):
+        if flow.background:
+            return flow
+        passes = passes or (2 if needs_second_pass(flow, mask, follows) else 1)
+        for _ in range(passes - 1):
             static = flow.static
             if static.all():
                 break

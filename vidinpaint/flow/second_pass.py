@@ -2,14 +2,14 @@
 
 It does where much of the completed flow contradicts itself: behind the masks something moves in a way that its
 surroundings do not show. Under masks that move, 11 of 14 such cases gained, .5 dB in the mean and a tenth of the deep
-feature distance. Under masks that stay, the draft is mostly a guess, and only very doubtful flow is better after it.
+feature distance. Under masks that stay, the draft is more of a guess, and gains less often.
 """
 
 import numpy as np
 
 from vidinpaint.core.flow_pair import FlowPair
 
-MIN_INCONSISTENT, MIN_INCONSISTENT_STAYING = 0.05, 0.4  # of the masked pixels; the same under masks that stay
+MIN_INCONSISTENT, MIN_INCONSISTENT_STAYING = 0.05, 0.15  # of the masked pixels; the same under masks that stay
 
 
 def needs_second_pass(flow: FlowPair, masks: np.ndarray, follows: bool) -> bool:

@@ -26,7 +26,7 @@ from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.propagation.motion_choice import follows_background, follows_object
 from vidinpaint.propagation.propagate import propagate
 from vidinpaint.propagation.synthesise import synthesise_remaining
-from vidinpaint.propagation.thin_parts import are_strokes
+from vidinpaint.propagation.thin_parts import are_strokes, come_and_go
 from vidinpaint.weights.catalogue import portable
 
 MARGIN = 64  # pixels around what is unknown in which things may move
@@ -82,10 +82,12 @@ class EstimateFlow(Settings):
         frames, unknown = downscaled(at_rest.pixels, unknown, steps)
         follows = follows_object(at_rest.source != Source.ORIGINAL)
         method: FlowMethod = self._build_method(self.method).for_downscaled(steps)
-        strokes = not follows and are_strokes(unknown, clip.height >> steps)
-        if steps and strokes:
+        strokes = are_strokes(unknown, clip.height >> steps)
+        if steps and strokes and not follows:
             method = method.for_thin_masks()
-        passes = self.passes or (1 if strokes else 0)  # what is beside letters corrects them more cheaply
+        passes = self.passes or (
+            1 if strokes or come_and_go(unknown) else 0
+        )  # text is corrected from what is beside it
         if not (at_rest.source == Source.PROPAGATED).any():
             return self._estimate(method, frames, unknown, follows, passes).scaled(1 << steps)
         # the camera rests, and so does what is farther away

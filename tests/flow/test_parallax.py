@@ -24,3 +24,7 @@ def test_what_is_nearer_moves_faster_under_the_mask_too() -> None:
 def test_a_camera_at_rest_has_none() -> None:
     noise = np.random.default_rng(0).normal(0, 0.2, (1, H, W, 2)).astype(np.float32)
     assert not with_parallax(pan(0), noise, NEAR).any()
+
+
+def test_a_single_frame_has_no_pairs() -> None:
+    assert with_parallax(pan(2)[:0], pan(2)[:0], NEAR[:0]).shape == (0, H, W, 2)

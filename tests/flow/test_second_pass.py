@@ -10,7 +10,7 @@ from vidinpaint.flow.second_pass import needs_second_pass
 
 
 @pytest.mark.parametrize(
-    ("rows", "follows", "needed"), [(0, True, False), (2, True, True), (2, False, False), (6, False, True)]
+    ("rows", "follows", "needed"), [(0, True, False), (1, True, True), (1, False, False), (2, False, True)]
 )
 def test_by_the_share_of_inconsistent_flow(rows: int, follows: bool, needed: bool) -> None:
     masks = np.zeros((3, 20, 20), bool)

@@ -24,16 +24,20 @@ def with_parallax(plane: np.ndarray, flow: np.ndarray, near: np.ndarray) -> np.n
     flow   float32 (P, H, W, 2), as estimated
     near   bool (P, H, W): the masks and what lies beside them, where that is not trusted
     """
-    samples = (slice(None), slice(None, None, GRID), slice(None, None, GRID))
-    difference = flow[samples] - plane[samples]
-    most = np.maximum(MOST, MOST_SHARE * np.linalg.norm(plane[samples], axis=-1))
-    unknown = near[samples] | dilate(np.linalg.norm(difference, axis=-1) > most, CLEAR)
-    averaged = np.stack([_averaged(field, ~hidden) for field, hidden in zip(difference, unknown)])
     result, (height, width) = plane.copy(), plane.shape[1:3]
-    for field, parallax in zip(result, smooth_interpolation(averaged, unknown)):
+    for field, estimated, hidden in zip(result, flow, near):
         if field.any():
+            parallax = _parallax(field[::GRID, ::GRID], estimated[::GRID, ::GRID], hidden[::GRID, ::GRID])
             field += cv2.resize(parallax, (width, height))
     return result
+
+
+def _parallax(plane: np.ndarray, flow: np.ndarray, near: np.ndarray) -> np.ndarray:
+    """float32 (h, w, 2): the differences at the samples of one field."""
+    difference = flow - plane
+    most = np.maximum(MOST, MOST_SHARE * np.linalg.norm(plane, axis=-1))
+    unknown = near | dilate(np.linalg.norm(difference, axis=-1) > most, CLEAR)
+    return np.asarray(smooth_interpolation(_averaged(difference, ~unknown)[None], unknown[None])[0])
 
 
 def _averaged(field: np.ndarray, known: np.ndarray) -> np.ndarray:

@@ -1,7 +1,7 @@
 """`needs_second_pass`: whether flow gains from being estimated again, on a draft of the result.
 
 It does where much of the completed flow contradicts itself: behind the masks something moves in a way that its
-surroundings do not show. Under masks that move, 11 of 14 such cases gained, .5 dB in the mean and a tenth of the deep
+surroundings do not show. Under masks that move, 11 of 14 such cases gained, .5 dB in the mean and 8 % of the deep
 feature distance. Under masks that stay, the draft is more of a guess, and gains less often.
 """
 

@@ -19,8 +19,8 @@ MAX_DISTANCE = 14  # pixels from the mask within which the frame is compared
 MIN_EDGE = 1.5  # a fringe has at least this ratio of change across to along the border, relative to farther out
 MIN_MIXTURE = 0.14  # and at least this share of the inner colour in the pixel beside the border
 MIN_ALL_AROUND = 1.55
-"""The ratio of `MIN_EDGE` where all edges count alike: 1.6 to 3.7 around seven objects, also with a pixel of margin; at
-most 1.54 around 160 imposed masks, of which the other measures took five for outlines."""
+"""The ratio of `MIN_EDGE` where all edges count alike: 1.6 to 3.7 around seven objects, wherever the other measures
+found a fringe; at most 1.54 around 160 imposed masks, of which these took five for outlines."""
 NOISE = 2 / 255  # change per pixel below which an edge counts less
 MAX_FRAMES = 12  # frames that are measured
 

@@ -85,9 +85,8 @@ class EstimateFlow(Settings):
         strokes = are_strokes(unknown, clip.height >> steps)
         if steps and strokes and not follows:
             method = method.for_thin_masks()
-        passes = self.passes or (
-            1 if strokes or come_and_go(unknown) else 0
-        )  # text is corrected from what is beside it
+        is_text = strokes or come_and_go(unknown)  # what is beside it corrects it more cheaply than a second pass
+        passes = self.passes or (1 if is_text else 0)
         if not (at_rest.source == Source.PROPAGATED).any():
             return self._estimate(method, frames, unknown, follows, passes).scaled(1 << steps)
         # the camera rests, and so does what is farther away

@@ -1,5 +1,6 @@
 """A dilated mask holds exactly the pixels within the radius, by the distance that its shape means."""
 
+import cv2
 import numpy as np
 import pytest
 
@@ -23,6 +24,15 @@ def test_the_other_shapes() -> None:
     assert dilate(mask, 2).sum() == 17  # OpenCV's outline, 4 pixels more than the disc
     assert dilate(mask, 2, "disc").sum() == 13
     assert dilate(mask, 2, "square").sum() == 25
+
+
+@pytest.mark.parametrize(("radius", "height"), [(12, 90), (21, 90), (38, 90), (24, 7)])
+def test_large_ellipses_are_those_of_opencv(radius: int, height: int) -> None:
+    mask = np.random.default_rng(0).random((height, 200)) < 4 / (height * 200)
+    ellipse = cv2.getStructuringElement(cv2.MORPH_ELLIPSE, (2 * radius + 1, 2 * radius + 1))
+    expected = cv2.dilate(mask.astype(np.uint8), ellipse) > 0
+    assert 0 < expected.mean() < 1
+    np.testing.assert_array_equal(dilate(mask, radius), expected)
 
 
 def test_masks_that_stay_the_same_are_told() -> None:

@@ -22,7 +22,8 @@ MIN_MOTION = 1.0  # pixels per frame that the camera must move to be compensated
 MAX_COST_RATIO = 0.95  # largest ratio of the new flow's cost to the old one's at which the new flow is used
 MAX_DIFFERENCE = 25.0  # grey levels: limit of a pixel's cost, and its cost where the two directions disagree
 NEIGHBOURS = 2  # pairs before and after from which the camera's motion is taken
-MIN_PIXELS = 100  # consistent pixels that a pair needs for its median motion to count
+GRID = 3  # pixels between the samples of which the camera's motion is the median
+MIN_SAMPLES = 11  # consistent samples that a pair needs for its median motion to count
 
 
 def compensate_camera(
@@ -36,7 +37,7 @@ def compensate_camera(
         return
     agreed = known[:-1] & (forward_backward_error(forward, backward) <= 1)
     disagreeing = 1 - agreed.sum((1, 2)) / np.maximum(known[:-1].sum((1, 2)), 1)
-    own, camera = _camera(forward, agreed)
+    own, camera = _camera(forward[:, ::GRID, ::GRID], agreed[:, ::GRID, ::GRID])
     jump = np.abs(own - camera).max(1) > np.maximum(MIN_JUMP, MIN_JUMP_SHARE * np.abs(camera).max(1))
     doubtful = ((disagreeing > MAX_DISAGREEING) | jump) & known[:-1].any((1, 2))
     pairs = np.flatnonzero(doubtful & (np.abs(camera).max(1) > MIN_MOTION))
@@ -63,7 +64,7 @@ def _cost(first: np.ndarray, second: np.ndarray, known: np.ndarray, flow: np.nda
 
 def _camera(flow: np.ndarray, agreed: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
     """Median motion of each pair float64 (P, 2), and the camera's int64 (P, 2): the median over neighbouring pairs."""
-    enough = agreed.sum((1, 2)) >= MIN_PIXELS
+    enough = agreed.sum((1, 2)) >= MIN_SAMPLES
     medians = np.full((len(flow), 2), np.nan)
 
     def measure(pair: int) -> None:

@@ -10,6 +10,7 @@ import numpy as np
 
 from vidinpaint.flow.planar import fit_planar, planar_fields, planar_motion
 from vidinpaint.flow.unreliable_flow import NEAR
+from vidinpaint.numerics.channels import lengths
 from vidinpaint.numerics.kernels import kernel, run_in_ranges
 from vidinpaint.numerics.laplace import ROUGH, smooth_interpolation
 from vidinpaint.numerics.morphology import dilate
@@ -53,7 +54,8 @@ def background_planes(flow: np.ndarray, near: np.ndarray) -> np.ndarray:
     """
     planes = fit_planar(flow, ~near)
     sampled = near[:, ::SAMPLED, ::SAMPLED]
-    length = np.linalg.norm(planar_fields(planes, *near.shape[1:])[:, ::SAMPLED, ::SAMPLED], axis=-1)
+    fields = planar_fields(planes, *sampled.shape[1:])  # the parameters do not depend on the size of the picture
+    length = lengths(fields)
     mean = (length * sampled).sum((1, 2)) / np.maximum(sampled.sum((1, 2)), 1)
     planes[(mean < MIN_MOTION) & sampled.any((1, 2))] = 0
     return planes

@@ -19,6 +19,7 @@ from vidinpaint.flow.reaching_out import reaching_out
 from vidinpaint.flow.static_pairs import static_pairs
 from vidinpaint.flow.trajectory_completion import NO_GUESS, join_sides
 from vidinpaint.flow.unreliable_flow import NEAR, unreliable_flow
+from vidinpaint.numerics.channels import lengths, pixels_where
 from vidinpaint.numerics.laplace import push_pull, smooth_interpolation
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import in_threads
@@ -107,9 +108,9 @@ def _planes(around: FlowAround, masks: np.ndarray) -> list[np.ndarray]:
 
 def _alone(around: FlowAround, background: Sequence[np.ndarray], masks: np.ndarray) -> FlowPair:
     """The flow, with that of the background under the masks and around them; background: that of its plane."""
-    near, replaced = dilate(masks, NEAR), dilate(masks, 2 * NEAR)[..., None]
-    forward = np.where(replaced[:-1], with_parallax(background[0], around.forward, near[:-1]), around.forward)
-    backward = np.where(replaced[1:], with_parallax(background[1], around.backward, near[1:]), around.backward)
+    near, replaced = dilate(masks, NEAR), dilate(masks, 2 * NEAR)
+    forward = pixels_where(replaced[:-1], with_parallax(background[0], around.forward, near[:-1]), around.forward)
+    backward = pixels_where(replaced[1:], with_parallax(background[1], around.backward, near[1:]), around.backward)
     forward[around.still] = backward[around.still] = 0
     return replace(_flow_pair(forward, backward, around.still), background=True)
 
@@ -214,4 +215,4 @@ def _zero_negligible(flow: np.ndarray) -> None:
     """Set negligible motion to exactly zero, in place, in frames whose camera rests."""
     for field, camera in zip(flow, camera_motion(flow)):
         if np.abs(camera).max() < CAMERA_RESTS:
-            field[(np.abs(field[..., 0]) < MIN_MOTION) & (np.abs(field[..., 1]) < MIN_MOTION)] = 0
+            field[:] = pixels_where(lengths(field) < MIN_MOTION, np.zeros_like(field), field)

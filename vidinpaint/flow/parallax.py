@@ -8,8 +8,10 @@ larger ones belong to something that moves by itself, such as the shadow of the 
 import cv2
 import numpy as np
 
+from vidinpaint.numerics.channels import lengths
 from vidinpaint.numerics.laplace import smooth_interpolation
 from vidinpaint.numerics.morphology import dilate
+from vidinpaint.numerics.threads import in_threads
 
 GRID = 4  # pixels between the samples
 MOST, MOST_SHARE = 1.0, 0.1  # pixels per frame, and share of the plane's motion, by which the background may differ
@@ -25,18 +27,21 @@ def with_parallax(plane: np.ndarray, flow: np.ndarray, near: np.ndarray) -> np.n
     near   bool (P, H, W): the masks and what lies beside them, where that is not trusted
     """
     result, (height, width) = plane.copy(), plane.shape[1:3]
-    for field, estimated, hidden in zip(result, flow, near):
-        if field.any():
-            parallax = _parallax(field[::GRID, ::GRID], estimated[::GRID, ::GRID], hidden[::GRID, ::GRID])
-            field += cv2.resize(parallax, (width, height))
+
+    def add(t: int) -> None:
+        if plane[t].any():
+            parallax = _parallax(*(values[t, ::GRID, ::GRID] for values in (plane, flow, near)))
+            result[t] += cv2.resize(parallax, (width, height))
+
+    in_threads(add, range(len(plane)))
     return result
 
 
 def _parallax(plane: np.ndarray, flow: np.ndarray, near: np.ndarray) -> np.ndarray:
     """float32 (h, w, 2): the differences at the samples of one field."""
     difference = flow - plane
-    most = np.maximum(MOST, MOST_SHARE * np.linalg.norm(plane, axis=-1))
-    unknown = near | dilate(np.linalg.norm(difference, axis=-1) > most, CLEAR)
+    most = np.maximum(MOST, MOST_SHARE * lengths(plane))
+    unknown = near | dilate(lengths(difference) > most, CLEAR)
     return np.asarray(smooth_interpolation(_averaged(difference, ~unknown)[None], unknown[None])[0])
 
 

@@ -10,6 +10,7 @@ from collections.abc import Sequence
 import cv2
 import numpy as np
 
+from vidinpaint.numerics.channels import lengths
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import in_threads
 
@@ -46,16 +47,16 @@ def passing_things(
 def _own(flow: np.ndarray, background: np.ndarray) -> np.ndarray:
     """Motion relative to the background, zero where it may be an error."""
     own = flow - background
-    least = np.maximum(MIN_MOTION, MIN_SHARE * _length(background))
-    own[_length(own) < least] = 0
+    least = np.maximum(MIN_MOTION, MIN_SHARE * lengths(background))
+    own[lengths(own) < least] = 0
     return np.asarray(own)
 
 
 def _moving(ahead: np.ndarray, behind: np.ndarray, still: np.ndarray) -> np.ndarray:
     """bool (T, h, w): what moves by itself before or after each frame; of two equal ones, both show it."""
     moving = np.zeros((len(ahead) + 1, *ahead.shape[1:3]), bool)
-    moving[:-1] |= ahead.any(-1)
-    moving[1:] |= behind.any(-1)
+    moving[:-1] |= lengths(ahead) > 0
+    moving[1:] |= lengths(behind) > 0
     before, after = moving[:-1][still], moving[1:][still]
     moving[:-1][still] |= after
     moving[1:][still] |= before
@@ -71,11 +72,7 @@ def _way(flow: np.ndarray, own: np.ndarray) -> np.ndarray:
         at = x + flow[t, ..., 0] / GRID, y + flow[t, ..., 1] / GRID
         later = cv2.remap(way[t + 1], *at, cv2.INTER_LINEAR, borderMode=cv2.BORDER_REPLICATE)
         way[t] = own[t] + np.float32(REMEMBERED) * later
-    return _length(way)
-
-
-def _length(motion: np.ndarray) -> np.ndarray:
-    return np.asarray(np.hypot(motion[..., 0], motion[..., 1]))
+    return lengths(way)
 
 
 def _things(moving: np.ndarray, way: np.ndarray, mask: np.ndarray) -> np.ndarray:

@@ -12,12 +12,14 @@ import numpy as np
 
 from vidinpaint.numerics.kernels import inner, kernel, run_in_ranges
 from vidinpaint.numerics.median import median
+from vidinpaint.numerics.threads import in_threads
 
 GRID = 5  # pixels between samples
 NEAR = 40.0  # pixels over which the weight falls by a factor of e
 FAR_WEIGHT = 0.03  # weight far from the mask
 STEPS = 8  # of reweighting
 MIN_SAMPLES = 16  # samples; fewer do not determine eight parameters
+ACROSS, DOWN = (0, 1, 2, 6, 7), (3, 4, 5, 6, 7)  # the parameters of u, and of v
 
 
 def fit_planar(flow: np.ndarray, known: np.ndarray) -> np.ndarray:
@@ -25,31 +27,25 @@ def fit_planar(flow: np.ndarray, known: np.ndarray) -> np.ndarray:
 
     flow float32 (P, H, W, 2), known bool (P, H, W): where flow may be trusted.
     """
-    weight = np.zeros(known[:, GRID // 2 :: GRID, GRID // 2 :: GRID].shape, np.float32)
-    for pair in range(len(flow)):
-        distance = cv2.distanceTransform(known[pair].astype(np.uint8), cv2.DIST_L2, 3)
-        sample = distance[GRID // 2 :: GRID, GRID // 2 :: GRID]
-        weight[pair] = np.where(sample > 0, np.exp(-sample / NEAR) + FAR_WEIGHT, 0)
-    planes = np.zeros((len(flow), 8))
-    run_in_ranges(_fit_range, len(flow), flow, weight, planes)
-    return planes
+    return np.array(in_threads(lambda one: _fitted(*one), zip(flow, known))).reshape(-1, 8)
 
 
-def _fit_range(start: int, stop: int, flow: np.ndarray, base: np.ndarray, planes: np.ndarray) -> None:
-    """planes (P, 8) of the fields start to stop, by iteratively reweighted least squares."""
-    for pair in range(start, stop):
-        counts = base[pair] > 0
-        if np.count_nonzero(counts) < MIN_SAMPLES:
-            continue
-        weight = base[pair].astype(np.float64)
-        residual = np.zeros_like(weight)
-        for _ in range(STEPS):
-            normal, right = np.zeros((8, 8)), np.zeros(8)
-            _add_up(flow, pair, weight, np.zeros(8), np.zeros(8), normal, right)
-            _solve(normal, right, planes[pair])
-            _measure(flow, pair, planes, residual)
-            scale = max(0.25, 1.4826 * float(median(residual[counts])))
-            weight = base[pair] / (1 + (residual / scale) ** 2) ** 2
+def _fitted(flow: np.ndarray, known: np.ndarray) -> np.ndarray:
+    """float64 (8,): the parameters of one field."""
+    (H, W), samples, plane = known.shape, (slice(GRID // 2, None, GRID),) * 2, np.zeros(8)
+    rows, columns = np.nonzero(known[samples])
+    if len(rows) < MIN_SAMPLES:
+        return plane
+    distance = GRID * cv2.distanceTransform(known[samples].astype(np.uint8), cv2.DIST_L2, 3)[rows, columns]
+    weight = base = np.exp(-(distance.astype(np.float64) - GRID / 2).clip(max=H + W) / NEAR) + FAR_WEIGHT
+    y, x = GRID // 2 + GRID * rows, GRID // 2 + GRID * columns
+    points = np.column_stack([(x - W / 2) / W, (y - H / 2) / W, flow[y, x]])
+    residual = np.empty_like(weight)
+    for _ in range(STEPS):
+        _fit(points, weight, np.zeros((8, 8)), np.zeros(8), plane, residual)
+        scale = max(0.25, 1.4826 * float(median(residual)))
+        weight = base / (1 + (residual / scale) ** 2) ** 2
+    return plane
 
 
 def planar_fields(planes: np.ndarray, H: int, W: int) -> np.ndarray:
@@ -62,11 +58,15 @@ def planar_fields(planes: np.ndarray, H: int, W: int) -> np.ndarray:
 @inner
 def planar_motion(planes, pair, x, y, H, W):  # type: ignore[no-untyped-def]
     """(dx, dy) at a pixel, by the parameters planes[pair]."""
-    X, Y = (x - W / 2) / W, (y - H / 2) / W
-    p6, p7 = planes[pair, 6], planes[pair, 7]
-    u = planes[pair, 0] + planes[pair, 1] * X + planes[pair, 2] * Y + p6 * X * X + p7 * X * Y
-    v = planes[pair, 3] + planes[pair, 4] * X + planes[pair, 5] * Y + p6 * X * Y + p7 * Y * Y
+    unit = 1 / W
+    u, v = _motion(planes[pair], (x - W / 2) * unit, (y - H / 2) * unit)
     return np.float32(u), np.float32(v)
+
+
+@inner
+def _motion(p, X, Y):  # type: ignore[no-untyped-def]
+    perspective = p[6] * X + p[7] * Y
+    return p[0] + (p[1] + perspective) * X + p[2] * Y, p[3] + p[4] * X + (p[5] + perspective) * Y
 
 
 @kernel
@@ -80,42 +80,25 @@ def _write_fields(start, stop, planes, fields):  # type: ignore[no-untyped-def]
 
 
 @kernel
-def _measure(flow, pair, planes, residual):  # type: ignore[no-untyped-def]
-    """residual (h, w): distance in pixels of each sample of one field from its plane."""
-    _, H, W, _ = flow.shape
-    rows, columns = residual.shape
-    for j in range(rows):
-        for i in range(columns):
-            y, x = GRID // 2 + j * GRID, GRID // 2 + i * GRID
-            u, v = planar_motion(planes, pair, np.float64(x), np.float64(y), H, W)
-            residual[j, i] = np.hypot(u - flow[pair, y, x, 0], v - flow[pair, y, x, 1])
+def _fit(points, weight, normal, right, plane, residual):  # type: ignore[no-untyped-def]
+    """One weighted least-squares fit of a plane (8,) to points (N, 4) of X, Y, u, v; residual (N,) in pixels.
 
-
-@kernel
-def _add_up(flow, pair, weight, across, down, normal, right):  # type: ignore[no-untyped-def]
-    """The normal equations of one weighted least-squares fit: the lower triangle (8, 8), and the right side (8,).
-
-    across, down  float64 (8,), scratch for the factors of the parameters at a pixel; zero at the start
+    normal (8, 8), right (8,): zero at the start, room for the normal equations
     """
-    _, H, W, _ = flow.shape
-    across[0] = down[3] = 1
-    for j in range(weight.shape[0]):
-        for i in range(weight.shape[1]):
-            w = weight[j, i]
-            if w <= 0:
-                continue
-            y, x = GRID // 2 + j * GRID, GRID // 2 + i * GRID
-            X, Y = (x - W / 2) / W, (y - H / 2) / W
-            across[1], across[2], across[6], across[7] = X, Y, X * X, X * Y
-            down[4], down[5], down[6], down[7] = X, Y, X * Y, Y * Y
-            u, v = flow[pair, y, x, 0], flow[pair, y, x, 1]
-            for a in range(8):
-                right[a] += w * (across[a] * u + down[a] * v)
+    for k in range(len(points)):
+        X, Y, u, v = points[k]
+        for factors, places, value in (((1.0, X, Y, X * X, X * Y), ACROSS, u), ((1.0, X, Y, X * Y, Y * Y), DOWN, v)):
+            for a in range(5):
+                right[places[a]] += weight[k] * factors[a] * value
                 for b in range(a + 1):
-                    normal[a, b] += w * (across[a] * across[b] + down[a] * down[b])
+                    normal[places[a], places[b]] += weight[k] * factors[a] * factors[b]
+    _solve(normal, right, plane)
+    for k in range(len(points)):
+        u, v = _motion(plane, points[k, 0], points[k, 1])
+        residual[k] = np.sqrt((u - points[k, 2]) ** 2 + (v - points[k, 3]) ** 2)
 
 
-@kernel
+@inner
 def _solve(lower, right, solution):  # type: ignore[no-untyped-def]
     """Cholesky solution of a small symmetric system given by its lower triangle, with a trace of damping; in place."""
     n = len(right)

@@ -8,7 +8,9 @@ import cv2
 import numpy as np
 
 from vidinpaint.flow.unreliable_flow import NEAR, TOUCHED
+from vidinpaint.numerics.channels import lengths
 from vidinpaint.numerics.morphology import dilate
+from vidinpaint.numerics.threads import in_threads
 
 MIN_MOTION, MIN_SHARE = 0.5, 0.1  # pixels, and share of the plane's motion, by which something moves by itself
 GRAIN = np.ones((3, 3), np.uint8)  # what is smaller is an error of the flow
@@ -22,13 +24,12 @@ def reaching_out(flow: np.ndarray, background: np.ndarray, masks: np.ndarray) ->
     """
     if not masks.any():
         return 0
-    least = np.maximum(MIN_MOTION**2, MIN_SHARE**2 * _squared(background))
-    moving = (_squared(flow - background) > least) & ~masks
-    return float(np.median([_reaching_out(*pair) for pair in zip(moving, masks) if pair[1].any()]))
 
+    def of_pair(t: int) -> float:
+        least = np.maximum(MIN_MOTION, MIN_SHARE * lengths(background[t]))
+        return _reaching_out((lengths(flow[t] - background[t]) > least) & ~masks[t], masks[t])
 
-def _squared(motion: np.ndarray) -> np.ndarray:
-    return np.asarray(motion[..., 0] ** 2 + motion[..., 1] ** 2)
+    return float(np.median(in_threads(of_pair, np.flatnonzero(masks.any((1, 2))))))
 
 
 def _reaching_out(moving: np.ndarray, mask: np.ndarray) -> float:

@@ -1,4 +1,4 @@
-"""Operations across the three channels: NumPy's own are several times slower along so short an axis."""
+"""Operations across the channels of pictures and flow: NumPy's own are several times slower along so short an axis."""
 
 import cv2
 import numpy as np
@@ -21,13 +21,21 @@ def channel_min(values: np.ndarray) -> np.ndarray:
     return np.asarray(np.minimum(np.minimum(values[..., 0], values[..., 1]), values[..., 2]))
 
 
+def lengths(motion: np.ndarray) -> np.ndarray:
+    """(...) of vectors (..., 2)."""
+    return np.asarray(np.sqrt(np.square(motion[..., 0]) + np.square(motion[..., 1])))
+
+
 def per_channel(values: np.ndarray) -> np.ndarray:
     """float32 (..., w, 3) of float32 (..., w): the same value in each, to calculate with pixels."""
     return cv2.merge([values.reshape(-1, values.shape[-1])] * 3).reshape(*values.shape, 3)
 
 
 def pixels_where(mask: np.ndarray, inside: np.ndarray, outside: np.ndarray) -> np.ndarray:
-    """As `np.where`, for a mask bool (..., w) and pixels float32 (..., w, 3)."""
-    rows = -1, mask.shape[-1]
-    result = cv2.copyTo(inside.reshape(*rows, 3), mask.reshape(rows).view(np.uint8), outside.copy().reshape(*rows, 3))
+    """As `np.where`, for a mask bool (..., w) and pixels float32 (..., w, C)."""
+    if not mask.size:
+        return outside.copy()
+    shape = -1, *outside.shape[-2:]
+    where = mask.reshape(shape[:2]).view(np.uint8)
+    result = cv2.copyTo(inside.reshape(shape), where, outside.copy().reshape(shape))
     return result.reshape(outside.shape)

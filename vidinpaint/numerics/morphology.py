@@ -9,6 +9,7 @@ from vidinpaint.core.window import Box
 from vidinpaint.numerics.threads import in_threads
 
 Shape = Literal["disc", "ellipse", "square"]
+ROW_BY_ROW = 12  # pixels; the radius from which on `_widened_by_rows` is faster than OpenCV
 
 
 def dilate(mask: np.ndarray, radius: int, shape: Shape = "ellipse") -> np.ndarray:
@@ -35,8 +36,25 @@ def _widened(mask: np.ndarray, radius: int, shape: Shape) -> np.ndarray:
     if shape == "disc":
         return np.asarray(distance_outside(~mask) <= radius)
     side = 2 * radius + 1
-    kernel = cv2.getStructuringElement(cv2.MORPH_ELLIPSE if shape == "ellipse" else cv2.MORPH_RECT, (side, side))
-    return np.asarray(cv2.dilate(mask.astype(np.uint8), kernel) > 0)
+    element = cv2.getStructuringElement(cv2.MORPH_ELLIPSE if shape == "ellipse" else cv2.MORPH_RECT, (side, side))
+    if shape == "square" or radius < ROW_BY_ROW:
+        return np.asarray(cv2.dilate(mask.astype(np.uint8), element) > 0)
+    return _widened_by_rows(mask, (element[radius:].sum(1) // 2).tolist())
+
+
+def _widened_by_rows(mask: np.ndarray, half_widths: list[int]) -> np.ndarray:
+    """As by a convex, symmetric element, of which these are the rows from the middle one outwards.
+
+    The time grows with its radius, where that of OpenCV grows with its area.
+    """
+    wide, widened, reached = mask.astype(np.uint8), np.zeros(mask.shape, np.uint8), 0
+    for down in reversed(range(min(len(half_widths), len(mask)))):
+        more, reached = half_widths[down] - reached, half_widths[down]
+        if more:
+            wide = cv2.dilate(wide, np.ones((1, 2 * more + 1), np.uint8))
+        widened[down:] |= wide[: len(mask) - down]
+        widened[: len(mask) - down] |= wide[down:]
+    return widened > 0
 
 
 def changed(masks: np.ndarray) -> np.ndarray:

@@ -1,7 +1,8 @@
 """Reading fields and pictures between pixels: bilinear, cubic, and whether the pixels around are known.
 
 Positions are (x, y) in pixels, (0, 0) the centre of the first pixel. These are the innermost loops of the project;
-they are compiled into the kernels that call them.
+they are compiled into the kernels that call them. Their indices are unsigned, for which Numba does not test whether
+they count from the end: that would take a third of the time.
 """
 
 import numpy as np
@@ -12,16 +13,21 @@ from vidinpaint.numerics.kernels import inner
 @inner
 def corner(position, size):  # type: ignore[no-untyped-def]
     """The pixel before a position along one axis, such that the next one exists too (for size >= 2)."""
-    return min(int(position), max(size - 2, 0))
+    return np.uint32(min(int(position), max(size - 2, 0)))
+
+
+@inner
+def _along(position, size):  # type: ignore[no-untyped-def]
+    """The pixels before and after a position along one axis, and how far it is from the first."""
+    before = corner(position, size)
+    return before, np.uint32(min(before + 1, size - 1)), np.float32(position - np.float32(before))
 
 
 @inner
 def bilinear(field, x, y):  # type: ignore[no-untyped-def]
     """field (H, W) at (x, y), which must be inside."""
     H, W = field.shape
-    x0, y0 = corner(x, W), corner(y, H)
-    x1, y1 = min(x0 + 1, W - 1), min(y0 + 1, H - 1)
-    p, q = np.float32(x - x0), np.float32(y - y0)
+    (x0, x1, p), (y0, y1, q) = _along(x, W), _along(y, H)
     one = np.float32(1)
     top = (one - p) * field[y0, x0] + p * field[y0, x1]
     bottom = (one - p) * field[y1, x0] + p * field[y1, x1]
@@ -31,9 +37,7 @@ def bilinear(field, x, y):  # type: ignore[no-untyped-def]
 @inner
 def around(x, y, H, W):  # type: ignore[no-untyped-def]
     """The four pixels around (x, y), as x0, y0, x1, y1, and their weights in reading order."""
-    x0, y0 = corner(x, W), corner(y, H)
-    x1, y1 = min(x0 + 1, W - 1), min(y0 + 1, H - 1)
-    p, q = np.float32(x - x0), np.float32(y - y0)
+    (x0, x1, p), (y0, y1, q) = _along(x, W), _along(y, H)
     one = np.float32(1)
     a, b, c, d = (one - p) * (one - q), p * (one - q), (one - p) * q, p * q
     return x0, y0, x1, y1, a, b, c, d
@@ -70,15 +74,10 @@ def bilinear_hop(field, value, x, y):  # type: ignore[no-untyped-def]
 
 
 @inner
-def all_known(mask, x, y, reach):  # type: ignore[no-untyped-def]
-    """Whether no pixel that interpolation at (x, y) touches is in the mask; reach 0: 2 x 2 pixels, 1: 4 x 4."""
-    H, W = mask.shape
-    x0, y0 = corner(x, W), corner(y, H)
-    for row in range(max(0, y0 - reach), min(H, y0 + 2 + reach)):
-        for column in range(max(0, x0 - reach), min(W, x0 + 2 + reach)):
-            if mask[row, column]:
-                return False
-    return True
+def all_known(mask, x, y):  # type: ignore[no-untyped-def]
+    """Whether none of the 2 x 2 pixels around (x, y) is in the mask."""
+    x0, y0, x1, y1, _, _, _, _ = around(x, y, *mask.shape)
+    return not (mask[y0, x0] | mask[y0, x1] | mask[y1, x0] | mask[y1, x1])
 
 
 @inner
@@ -96,29 +95,34 @@ def cubic_weights(p):  # type: ignore[no-untyped-def]
 
 
 @inner
+def bilinear_colour(picture, x, y, colour):  # type: ignore[no-untyped-def]
+    """Write picture (H, W, 3) at (x, y) into colour (3,)."""
+    H, W, _ = picture.shape
+    x0, y0, x1, y1, a, b, c, d = around(x, y, H, W)
+    for k in range(3):
+        colour[k] = a * picture[y0, x0, k] + b * picture[y0, x1, k] + c * picture[y1, x0, k] + d * picture[y1, x1, k]
+
+
+@inner
 def sample_colour(picture, mask, x, y, colour):  # type: ignore[no-untyped-def]
     """Write picture (H, W, 3) at (x, y) into colour (3,): cubic where its 4 x 4 pixels are known, else bilinear."""
     H, W, _ = picture.shape
-    x0, y0 = corner(x, W), corner(y, H)
-    p, q = np.float32(x - x0), np.float32(y - y0)
-    if x0 >= 1 and y0 >= 1 and x0 < W - 2 and y0 < H - 2 and all_known(mask, x, y, np.int64(1)):
+    (x0, _, p), (y0, _, q) = _along(x, W), _along(y, H)
+    if 1 <= x0 < W - 2 and 1 <= y0 < H - 2:
         columns, rows = cubic_weights(p), cubic_weights(q)
-        red, green, blue = np.float32(0), np.float32(0), np.float32(0)
+        red, green, blue, hidden = np.float32(0), np.float32(0), np.float32(0), False
         for j in range(4):
             line_red, line_green, line_blue = np.float32(0), np.float32(0), np.float32(0)
             for i in range(4):
-                pixel = picture[y0 - 1 + j, x0 - 1 + i]
-                line_red += columns[i] * pixel[0]
-                line_green += columns[i] * pixel[1]
-                line_blue += columns[i] * pixel[2]
+                row, column = np.uint64(y0 - 1 + j), np.uint64(x0 - 1 + i)
+                hidden |= mask[row, column]
+                line_red += columns[i] * picture[row, column, 0]
+                line_green += columns[i] * picture[row, column, 1]
+                line_blue += columns[i] * picture[row, column, 2]
             red += rows[j] * line_red
             green += rows[j] * line_green
             blue += rows[j] * line_blue
-        colour[0], colour[1], colour[2] = red, green, blue
-        return
-    x1, y1 = min(x0 + 1, W - 1), min(y0 + 1, H - 1)
-    one = np.float32(1)
-    for c in range(3):
-        top = (one - p) * picture[y0, x0, c] + p * picture[y0, x1, c]
-        bottom = (one - p) * picture[y1, x0, c] + p * picture[y1, x1, c]
-        colour[c] = (one - q) * top + q * bottom
+        if not hidden:
+            colour[0], colour[1], colour[2] = red, green, blue
+            return
+    bilinear_colour(picture, x, y, colour)

@@ -10,7 +10,7 @@ import numpy as np
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.numerics.kernels import inner, kernel, run_in_ranges
 from vidinpaint.numerics.mask_pixels import MaskPixels
-from vidinpaint.numerics.warping import all_known, bilinear_hop, on_grid, sample_colour
+from vidinpaint.numerics.warping import all_known, bilinear_colour, bilinear_hop, on_grid, sample_colour
 from vidinpaint.propagation.trace import Candidates
 
 FRAMES = 10  # further ones in which a place is looked up
@@ -46,7 +46,7 @@ def _look_up(pixels, unknown, motion, disagreement, threshold, step, place, side
     _, rows, columns = disagreement.shape
     frame, x, y = place
     for count in range(len(seen)):
-        sample_colour(pixels[frame], unknown[frame], x, y, seen[count, :3])
+        bilinear_colour(pixels[frame], x, y, seen[count])
         seen[count, 3], seen[count, 4] = x, y
         pair = frame - side
         if not 0 <= pair < T - 1:
@@ -56,9 +56,18 @@ def _look_up(pixels, unknown, motion, disagreement, threshold, step, place, side
         frame, x, y = frame + 1 - 2 * side, x + dx, y + dy
         if disagrees > threshold or not (0 <= x <= W - 1 and 0 <= y <= H - 1):
             return count + 1
-        if not all_known(unknown[frame], x, y, np.int64(0)):
+        if not all_known(unknown[frame], x, y):
             return count + 1
     return len(seen)
+
+
+@inner
+def _any_unlike(seen, count):  # type: ignore[no-untyped-def]
+    """Whether any sight is so unlike the first that this may be an outlier; for most places none is."""
+    most = np.float32(0)
+    for i in range(1, count):
+        most = max(most, abs(seen[i, 0] - seen[0, 0]) + abs(seen[i, 1] - seen[0, 1]) + abs(seen[i, 2] - seen[0, 2]))
+    return most > np.float32(3 * UNLIKE)
 
 
 @inner
@@ -92,10 +101,10 @@ def _replace_outliers(start, stop, pixels, unknown, offsets, ways, step, candida
                     continue
                 place = frame[k, side], position[k, side, 0], position[k, side, 1]
                 count = _look_up(pixels, unknown, motion[side], disagreement[side], threshold, step, place, side, seen)
-                chosen = _most_typical(seen, count) if count >= FEWEST else 0
+                chosen = _most_typical(seen, count) if count >= FEWEST and _any_unlike(seen, count) else 0
                 if chosen > 0:
                     frame[k, side] += (1 - 2 * side) * chosen
                     hops[k, side] += chosen
-                    for c in range(3):
-                        colour[k, side, c] = seen[chosen, c]
-                    position[k, side, 0], position[k, side, 1] = seen[chosen, 3], seen[chosen, 4]
+                    source, x, y = frame[k, side], seen[chosen, 3], seen[chosen, 4]
+                    position[k, side, 0], position[k, side, 1] = x, y
+                    sample_colour(pixels[source], unknown[source], x, y, colour[k, side])

@@ -76,7 +76,7 @@ def _compare(start, stop, pixels, unknown, places, candidates, weights, steps, f
                     continue
                 u = candidates.position[entries[k], side, 0] + np.float32(steps[entry, 1])
                 v = candidates.position[entries[k], side, 1] + np.float32(steps[entry, 0])
-                if not (0 <= u <= W - 1 and 0 <= v <= H - 1) or not all_known(unknown[source], u, v, np.int64(0)):
+                if not (0 <= u <= W - 1 and 0 <= v <= H - 1) or not all_known(unknown[source], u, v):
                     continue
                 for c in range(3):
                     step = bilinear(pixels[source, :, :, c], u, v) - pixels[ts[k], y, x, c]

@@ -101,7 +101,7 @@ def _source_step(sources, k, side, dx, dy, step):  # type: ignore[no-untyped-def
     _, H, W, _ = pixels.shape
     x, y = position[k, side, 0] + np.float32(dx), position[k, side, 1] + np.float32(dy)
     known, source = unknown[frame[k, side]], pixels[frame[k, side]]
-    if not (0 <= x <= W - 1 and 0 <= y <= H - 1) or not all_known(known, x, y, np.int64(0)):
+    if not (0 <= x <= W - 1 and 0 <= y <= H - 1) or not all_known(known, x, y):
         return False
     sample_colour(source, known, x, y, step)
     for c in range(3):

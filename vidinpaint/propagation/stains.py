@@ -19,7 +19,8 @@ from vidinpaint.propagation.trace import find_candidates
 WIDTH = 24  # pixels beside a mask that are compared
 AVERAGED = (7, 7)  # pixels over which differences are averaged, so that grain and small errors of motion cancel out
 CHANGED = 8 / 255  # mean difference from which on a pixel is stained
-PART = 8  # frames that are compared at once
+GRID = 2  # pixels between those that are compared
+PART = 16  # frames that are compared at once
 
 
 def stained(pixels: np.ndarray, masks: np.ndarray, flow: FlowPair) -> np.ndarray:
@@ -28,7 +29,8 @@ def stained(pixels: np.ndarray, masks: np.ndarray, flow: FlowPair) -> np.ndarray
     pixels float32 (T, H, W, 3) RGB in [0, 1], masks bool (T, H, W); flow: the background's motion alone.
     """
     hidden = dilate(masks, WIDTH)
-    beside, result = hidden & ~masks, np.zeros(masks.shape, bool)
+    beside, result = np.zeros(masks.shape, bool), np.zeros(masks.shape, bool)
+    beside[:, ::GRID, ::GRID] = (hidden & ~masks)[:, ::GRID, ::GRID]
     for start in range(0, len(masks), PART):
         mask_pixels = MaskPixels.of(beside, slice(start, start + PART))
         if not len(mask_pixels):
@@ -40,7 +42,7 @@ def stained(pixels: np.ndarray, masks: np.ndarray, flow: FlowPair) -> np.ndarray
         found = has_any(weights)
         change = np.where(found, channel_mean(fuse(candidates, weights) - pixels[t, y, x]), 0)
         for frame in range(start, min(start + PART, len(masks))):
-            own = t == frame
+            own = slice(*mask_pixels.offsets[frame : frame + 2])
             result[frame] = _connected(masks[frame], y[own], x[own], change[own], found[own])
     return result
 
@@ -50,5 +52,5 @@ def _connected(mask: np.ndarray, y: np.ndarray, x: np.ndarray, change: np.ndarra
     total, count = np.zeros((2, *mask.shape), np.float32)
     total[y, x], count[y, x] = change, found
     mean = cv2.blur(total, AVERAGED) / np.maximum(cv2.blur(count, AVERAGED), np.float32(1e-3))
-    changed = (np.abs(mean) > CHANGED) & (count > 0)
+    changed = (np.abs(mean) > CHANGED) & dilate(count > 0, GRID // 2, "square")
     return parts_at(mask, changed) & ~mask

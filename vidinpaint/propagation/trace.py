@@ -141,7 +141,7 @@ def _trace(start, stop, number, unknown, mask_pixels, index, ways, candidates): 
             frame_now, hops_now, total = frame_now + step, hops_now + 1, total + disagrees
             if not (0 <= x <= W - 1 and 0 <= y <= H - 1):
                 break
-            if all_known(unknown[frame_now], x, y, np.int64(0)):
+            if all_known(unknown[frame_now], x, y):
                 frame[k, side], hops[k, side], error[k, side] = frame_now, hops_now, total
                 position[k, side, 0], position[k, side, 1] = x, y
                 break
@@ -179,7 +179,7 @@ def _join(k, side, unknown, index, x, y, total, hops_now, candidates):  # type: 
     x, y = x + moved_x / covered, y + moved_y / covered
     if not (0 <= x <= unknown.shape[2] - 1 and 0 <= y <= unknown.shape[1] - 1):
         return False
-    if not all_known(unknown[source], x, y, np.int64(0)):
+    if not all_known(unknown[source], x, y):
         return False
     frame[k, side], hops[k, side], error[k, side] = source, hops_now + hops[nearest, side], total + more / covered
     position[k, side, 0], position[k, side, 1] = x, y

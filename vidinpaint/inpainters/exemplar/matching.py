@@ -122,15 +122,14 @@ def patch_distance(target, source, weight, y, x, v, u, side, limit):  # type: ig
 
     Target, source and weight are uint8 (H, W * CHANNELS). May stop once the sum reaches the limit.
     """
-    length = CHANNELS * side
     total = np.int32(0)
     for j in range(side):
-        target_row = target[y + j, CHANNELS * x : CHANNELS * x + length]
-        source_row = source[v + j, CHANNELS * u : CHANNELS * u + length]
-        weights = weight[y + j, CHANNELS * x : CHANNELS * x + length]
-        for i in range(length):
-            difference = np.int32(np.int32(target_row[i]) - np.int32(source_row[i]))
-            total = np.int32(total + np.int32(np.int32(difference * difference) * np.int32(weights[i])))
+        row, source_row = np.uint64(y + j), np.uint64(v + j)
+        for i in range(CHANNELS * side):  # unsigned indices and factors of 16 bits: twice as fast
+            column, source_column = np.uint64(CHANNELS * x + i), np.uint64(CHANNELS * u + i)
+            difference = np.int16(np.int16(target[row, column]) - np.int16(source[source_row, source_column]))
+            weighted = np.int16(difference * np.int16(weight[row, column]))
+            total = np.int32(total + np.int32(np.int32(difference) * np.int32(weighted)))
         if total >= limit:
             return total
     return total

@@ -81,21 +81,19 @@ def stencils(tensor):  # type: ignore[no-untyped-def]
     weight, offset = np.empty((len(tensor), 3)), np.empty((len(tensor), 3, 2), np.int64)
     for n in range(len(tensor)):
         xx, xy, yy = tensor[n]
-        base = np.array([[1, 0], [0, 1], [-1, -1]])
-        turn = 0
-        obtuse = False
-        while not obtuse and turn < MAX_TURNS:
+        a, b, c = (1, 0), (0, 1), (-1, -1)
+        for _ in range(MAX_TURNS):
             obtuse = True
-            for k in range(3):
-                i, j = (k + 1) % 3, (k + 2) % 3
-                if _inner(xx, xy, yy, base[i], base[j]) > 1e-12 * (xx + yy):
-                    base[k] = base[i] - base[j]
-                    base[i] = -base[i]
-                    obtuse = False
-            turn += 1
+            for _ in range(3):
+                if _inner(xx, xy, yy, b, c) > 1e-12 * (xx + yy):
+                    a, b, obtuse = (b[0] - c[0], b[1] - c[1]), (-b[0], -b[1]), False
+                a, b, c = b, c, a
+            if obtuse:
+                break
         for k in range(3):
-            weight[n, k] = max(0.0, -_inner(xx, xy, yy, base[(k + 1) % 3], base[(k + 2) % 3]))
-            offset[n, k, 0], offset[n, k, 1] = -base[k, 1], base[k, 0]
+            weight[n, k] = max(0.0, -_inner(xx, xy, yy, b, c))
+            offset[n, k, 0], offset[n, k, 1] = -a[1], a[0]
+            a, b, c = b, c, a
     return weight, offset
 
 
@@ -139,15 +137,18 @@ def _product(link, weight, fixed, values):  # type: ignore[no-untyped-def]
     """The left-hand sides for values (N, 3)."""
     result = np.zeros_like(values)
     for n in range(len(link)):
-        for c in range(3):
-            result[n, c] += fixed[n] * values[n, c]
+        red, green, blue = values[n, 0], values[n, 1], values[n, 2]
+        reds, greens, blues = fixed[n] * red, fixed[n] * green, fixed[n] * blue
         for side in range(6):
-            m, w = link[n, side], weight[n, side // 2]
-            if m >= 0:
+            if link[n, side] >= 0:
+                m, w = np.uint32(link[n, side]), weight[n, side // 2]
+                flows = w * (red - values[m, 0]), w * (green - values[m, 1]), w * (blue - values[m, 2])
+                reds, greens, blues = reds + flows[0], greens + flows[1], blues + flows[2]
                 for c in range(3):
-                    flow = w * (values[n, c] - values[m, c])
-                    result[n, c] += flow
-                    result[m, c] -= flow
+                    result[m, c] -= flows[c]
+        result[n, 0] += reds
+        result[n, 1] += greens
+        result[n, 2] += blues
     return result
 
 

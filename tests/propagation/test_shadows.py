@@ -43,6 +43,12 @@ def test_the_thin_tip_of_a_shadow_belongs_to_it() -> None:
     assert shadows(frames, GROUND, MASKS, seen_around(MASKS), NOTHING)[tip].all()
 
 
+def test_waves_that_are_brighter_as_often_as_darker_are_no_shadow() -> None:
+    waves = 1 + 0.3 * np.sin(np.arange(W, dtype=np.float32) / 4)
+    found = shadows(GROUND * waves[:, None], GROUND, MASKS, seen_around(MASKS), NOTHING)
+    assert not found[:, 90:].any()  # the troughs would lead there from the mask
+
+
 def test_clean_surroundings_have_no_shadow() -> None:
     assert not shadows(GROUND, GROUND, MASKS, seen_around(MASKS), NOTHING).any()
 

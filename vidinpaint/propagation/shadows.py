@@ -9,7 +9,7 @@ before and after decides, carried along with the object.
 import cv2
 import numpy as np
 
-from vidinpaint.numerics.channels import channel_max, channel_mean, channel_min
+from vidinpaint.numerics.channels import channel_max, channel_mean, channel_min, per_channel
 from vidinpaint.numerics.morphology import bounding_box, dilate, parts_at
 from vidinpaint.numerics.threads import in_threads
 
@@ -19,6 +19,7 @@ MAX_GAIN = 0.93  # of a shadow; a fainter one is not seen
 MIN_GAIN = 0.12  # of a shadow away from its object; what is darker there is an object itself
 MAX_UNEXPLAINED = 0.5  # of the difference to the background that a gain may leave
 MAX_TINT = 1.28  # largest ratio of the gains of two colours
+CALM, MAX_BRIGHTER = 41, 0.15  # pixels of a neighbourhood; how much of it may be brighter, relative to what is darker
 CONTACT, UNDER = 5, 12  # pixels beside and below an object in which all that is darker than the ground is its shadow
 MAX_UMBRA = 0.35  # brightness of the dark under an object, relative to the mean of the frame
 GAP = np.ones((9, 9), np.uint8)  # what fits into it between an object and its shadow is too dark to show any ground
@@ -74,27 +75,39 @@ def _gaps(mask: np.ndarray) -> np.ndarray:
 
 
 def _with_tips(frame: np.ndarray, background: np.ndarray, compared: np.ndarray, contact: np.ndarray) -> np.ndarray:
-    """bool (H, W): what is darkened, and its tips."""
-    broad = _darkened(frame, background, compared, contact, AVERAGED)
-    return broad | parts_at(broad, _darkened(frame, background, compared, contact, TIP))
+    """bool (H, W): what is darkened, and its tips; in contact, all that is darker."""
+    found, box = np.zeros_like(compared), bounding_box(compared)
+    if box:
+        region = box.expanded(AVERAGED, AVERAGED, *compared.shape[::-1]).slices
+        compared, contact, known = compared[region], contact[region], per_channel(compared[region].astype(np.float32))
+        frame, background = frame[region] * known, background[region] * known
+        (gain, even), (tip_gain, tip_even) = (_gain(frame, background, side) for side in (AVERAGED, TIP))
+        calm = _calm(gain, compared)
+        broad = compared & (gain < MAX_GAIN) & (even & calm | contact)
+        found[region] = parts_at(broad, compared & (tip_gain < MAX_GAIN) & (tip_even & calm | contact))
+    return found
 
 
-def _darkened(
-    frame: np.ndarray, background: np.ndarray, compared: np.ndarray, contact: np.ndarray, side: int
-) -> np.ndarray:
-    """bool (H, W): where a gain below 1 makes the background equal to the frame, and in contact all that is darker.
+def _gain(frame: np.ndarray, background: np.ndarray, side: int) -> tuple[np.ndarray, np.ndarray]:
+    """float32 (H, W): the gain from the background to the frame; bool (H, W): where it explains their difference.
 
     side  pixels of the neighbourhoods that have one gain
     """
-    known, floor = compared[..., None].astype(np.float32), np.float32(1e-3)
-    frame, background = frame * known, background * known
+    floor = np.float32(1e-3)
     gains = (_average(frame * background, side) + floor) / (_average(background * background, side) + floor)
     difference, unexplained = (
         _average(channel_mean(np.square(frame - factor * background)), side) for factor in (np.float32(1), gains)
     )
     gain, tint = channel_mean(gains), channel_max(gains) / np.maximum(channel_min(gains), floor)
-    even = (gain > MIN_GAIN) & (tint < MAX_TINT) & (unexplained < MAX_UNEXPLAINED**2 * difference)
-    return np.asarray(compared & (gain < MAX_GAIN) & (even | contact))
+    return gain, (gain > MIN_GAIN) & (tint < MAX_TINT) & (unexplained < MAX_UNEXPLAINED**2 * difference)
+
+
+def _calm(gain: np.ndarray, compared: np.ndarray) -> np.ndarray:
+    """bool (H, W): where hardly anything around became brighter. A shadow only darkens; crowds and waves do both."""
+    brighter, darker = (
+        _average((compared & where).astype(np.float32), CALM) for where in (gain > 1 / MAX_GAIN, gain < MAX_GAIN)
+    )
+    return np.asarray(brighter < MAX_BRIGHTER * darker)
 
 
 def _carried(found: np.ndarray, seen: np.ndarray, masks: np.ndarray, t: int) -> np.ndarray:

@@ -24,6 +24,7 @@ from vidinpaint.video.pixels.colour import downscaled_rgb
 
 SIZE = 320  # longer side, in pixels, of the frames that are compared: shadows are large and soft
 ROUNDS = 2  # the second one follows long shadows, and no longer takes parts of them for background
+FEW = 0.002  # of the masks; where no more is found near the limit of the reach, no shadow goes on beyond it
 MAX_ISLAND = 0.0005  # of the frame; smaller known areas in a mask show hardly any background
 ALL_KNOWN = 0.99  # known share from which on a small pixel holds nothing of the object
 
@@ -75,7 +76,8 @@ class IncludeShadows(Settings):
             small = in_threads(lambda t: downscaled_rgb(clip, t, object_mask[t], size), range(len(clip)))
             frames = exposure_of(clip, object_mask).level(np.stack([pixels for pixels, _ in small]))
             masks = np.stack([share < ALL_KNOWN for _, share in small])
-            found = _found(frames, masks, round(self.reach * size[1]), belongings)
+            searched = _lower_parts(masks) if ground_only and not mask_fit.tracked else np.ones_like(masks)
+            found = _found(frames, masks, searched, round(self.reach * size[1]), belongings)
         shape = clip.width, clip.height
         both = zip(object_mask, found)
         return np.stack(in_threads(lambda one: _without_islands(one[0] | _enlarged(one[1], shape)), both))
@@ -91,10 +93,15 @@ def _lower_parts(masks: np.ndarray) -> np.ndarray:
     return lower
 
 
-def _found(frames: np.ndarray, masks: np.ndarray, reach: int, belongings: Belongings) -> np.ndarray:
-    """bool (T, h, w): what belongs to the masks, up to `reach` pixels from them, and in a second round from that."""
-    found, around = np.zeros_like(masks), None
-    passing = passing_by(flow_around(Dis(), frames, masks), masks)
+def _found(
+    frames: np.ndarray, masks: np.ndarray, searched: np.ndarray, reach: int, belongings: Belongings
+) -> np.ndarray:
+    """bool (T, h, w): what belongs to the masks, up to `reach` pixels from them, and in a second round from that.
+
+    searched  bool (T, h, w): where it may be
+    """
+    found, around = np.zeros_like(masks), flow_around(Dis(sparse=True), frames, masks)
+    passing = passing_by(around, masks)
     others = apart(passing, masks)  # the rest is the object's own shadow
     for _ in range(ROUNDS):
         joined = masks | found
@@ -102,13 +109,12 @@ def _found(frames: np.ndarray, masks: np.ndarray, reach: int, belongings: Belong
         hidden = near | others
         pixels, unknown = np.where(hidden[..., None], np.float32(0), frames), hidden.copy()
         propagate_at_rest(pixels, unknown)
-        missing = unknown & ~joined  # what is under the masks is not compared
+        missing = unknown & ~joined & searched  # what is under the masks is not compared
         if missing.any():
-            around = around or flow_around(Dis(), pixels, unknown)  # without the shadow, which moves with the object
             propagate_once(pixels, missing, background_flow(around, unknown), STRICT, doubted=unknown)
-        seen = near & ~joined & ~others & ~missing
+        seen = near & searched & ~joined & ~others & ~missing
         found = found | belongings(frames, pixels, joined, seen, passing) & ~others
-        if not (found & ~joined).any():
+        if np.count_nonzero(found & ~dilate(joined, reach * 3 // 4)) <= FEW * np.count_nonzero(masks):
             break
     return found
 

@@ -55,7 +55,7 @@ class Sample:
 SAMPLES = (
     Sample(
         "garden", "garden_mask", "object_removal", "A beach ball and its shadow were",
-        "In the first and last quarter of a second, the area where the ball was is blurred.", 30,
+        "Enlarged, grass and stones are a little softer where the ball was.", 30,
     ),
     Sample(
         "flight", "flight_mask.png", "watermark_removal", "A half-transparent station logo was",

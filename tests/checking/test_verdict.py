@@ -75,6 +75,12 @@ def test_means_are_weighted_by_inpainted_pixels() -> None:
     assert average((small, large)).warp_error_ring is None
 
 
+def test_one_frame_weighs_as_much_at_the_end_as_in_the_middle() -> None:
+    good, odd = frames()[0], frames(seam=1.5)[0]
+    scores = [judge(tuple(odd if t == at else good for t in range(21)), 1.0).score for at in (5, 20)]
+    assert scores[0] == pytest.approx(scores[1])
+
+
 def test_a_window_is_as_good_as_its_worst_crop() -> None:
     good, bad = judge(frames(), 1.0), judge(frames(seam=4.0, shares={"synthesised": 1.0}), 1.0)
     joined = join_crops(WINDOW, [good, bad])

@@ -25,7 +25,7 @@ class Fault:
     """One way in which inpainting is noticed.
 
     log_ratio  from the measures to the logarithm of how far off they are; 0 or less is no fault
-    suspect    ratio from which a crop is suspect; all faults together find 9 of 100 crops suspect that hold the truth
+    suspect    ratio from which a crop is suspect; all faults together find 3 of 100 crops suspect that hold the truth
     bad        ratio from which a crop is bad; all faults together find 1 of 100 crops bad that hold the truth
     sentence   describes the fault, with the ratio as {}
     excused    whether soft synthesis of what no frame shows causes it on purpose: then a crop that is mostly
@@ -70,13 +70,14 @@ FAULTS: Mapping[str, Fault] = {
     "frozen": Fault(
         _inside_to_ring("flicker", -1), 2.2, 2.8,
         "the result is frozen: its surroundings change {:.1f} times as much from frame to frame", excused=True,
+        advice="--set inpaint.method=video_patchmatch, if water, smoke or leaves move there",
     ),
     "soft": Fault(
         _of("sharpness", -1), 1.7, 2,
         "the result is blurred: its surroundings are {:.1f} times as sharp", excused=True,
     ),
     "invented": Fault(
-        _of("invented", 1), 5, 8.5, "no frame shows some of the background: it was invented, next to visible structure",
+        _of("invented", 1), 6, 8.5, "no frame shows some of the background: it was invented, next to visible structure",
         advice="a smaller mask, or a longer part of the clip that shows the place without the object",
     ),
     "harsh": Fault(
@@ -125,7 +126,8 @@ def judge(frames: tuple[FrameCheck, ...], tolerance: float, place: str = "") -> 
 
 def log_ratios(frames: Sequence[FrameCheck]) -> dict[str, float]:
     """The log ratio of each fault, by name, in its worst stretch of frames; without faults that were not measured."""
-    starts = range(0, len(frames), STRETCH_FRAMES)
+    last = max(0, len(frames) - STRETCH_FRAMES)  # it overlaps the one before, so that it is as long
+    starts = [*range(0, last, STRETCH_FRAMES), last]
     stretches = [average(frames[start : start + STRETCH_FRAMES]) for start in starts]
     found = {name: [fault.log_ratio(measures) for measures in stretches] for name, fault in FAULTS.items()}
     measured = {name: [value for value in values if value is not None] for name, values in found.items()}

@@ -1,6 +1,6 @@
 """What each step of the object removal contributes: the whole pipeline, and the pipeline without one of its steps.
 
-    python benchmarks/ablation.py [--shared ../shared] [--clips tennis,reef] [--masks moving,blob] [--frames 40]
+    python benchmarks/ablation.py [--shared ../shared] [--clips tennis,reef] [--masks moving,blob] [--frames 24]
 
 For every case: PSNR in dB and deep feature distance over the masks. Writes benchmarks/results/ablation.json after every
 case and prints a Markdown table of the means, and of how many cases each step makes better or worse.
@@ -23,7 +23,7 @@ from vidinpaint.evaluation.metrics import evaluate
 from vidinpaint.evaluation.perceptual.deep_feature_distance import DeepFeatureDistance
 
 RESULTS = Path(__file__).parent / "results"
-CLIPS = "tennis,schoolgirls,cups,running_car,reef,street_static,tennis_atp,kite_surf,soapbox,coast_drone"
+CLIPS = "tennis,schoolgirls,cups,running_car,reef,street_static,kite_surf,coast_drone"
 
 
 class Step(NamedTuple):
@@ -44,11 +44,13 @@ STEPS: dict[str, Step] = {
     "closing seams between sources": Step(function="vidinpaint.propagation.propagate.close_seams"),
     "reference frames": Step(("reference_frames.count=1",)),
     "patches (smooth synthesis instead)": Step(("inpaint.method=harmonic", "reference_frames.method=harmonic")),
+    "lines that lead the patches": Step(("inpaint.patchmatch.lines=false", "reference_frames.patchmatch.lines=false")),
     "softening what is synthesised": Step(("inpaint.detail=1", "reference_frames.detail=1")),
     "the fringe around the mask": Step(("crop_mask.fringe=false",)),
     "exposure": Step(("exposure.on=false",)),
     "grain": Step(("finish.grain=0",)),
 }
+EVERY = 3  # frames from one that is measured to the next
 MIN_CHANGE = 0.1  # dB; smaller ones count as none
 
 
@@ -58,7 +60,7 @@ def measure(step: Step, frames: np.ndarray, masks: np.ndarray) -> tuple[float, f
         if step.function:
             stack.enter_context(patch(step.function, return_value=step.returns))
         result = vidinpaint.inpaint(frames, masks, settings=["check.retries=false", *step.settings])
-    metrics = evaluate(result, frames, masks, [DeepFeatureDistance()])
+    metrics = evaluate(result[::EVERY], frames[::EVERY], masks[::EVERY], [DeepFeatureDistance()])
     return round(metrics.psnr_masked or 0.0, 2), round(metrics.deep_feature_distance or 0.0, 4)
 
 
@@ -77,7 +79,7 @@ def main() -> None:
     parser.add_argument("--shared", default="../shared")
     parser.add_argument("--clips", default=CLIPS)
     parser.add_argument("--masks", default="moving,blob")
-    parser.add_argument("--frames", type=int, default=40)
+    parser.add_argument("--frames", type=int, default=24)
     options = parser.parse_args()
     shared = shared_folder(options.shared)
     paths = clip_paths(shared)

@@ -32,13 +32,6 @@ def test_a_pipeline_with_one_of_the_stages() -> None:
     assert "reference_frames" not in tables
 
 
-def test_a_chosen_inpainter_is_used_behind_objects_too() -> None:
-    method = "reference_frames.method=telea"
-    assert settings(method)["reference_frames"]["behind_objects"] == "telea"
-    both = settings(method, "reference_frames.behind_objects=harmonic")["reference_frames"]
-    assert (both["method"], both["behind_objects"]) == ("telea", "harmonic")
-
-
 def test_in_a_file_and_in_one_table_stages_take_precedence(tmp_path: Path) -> None:
     config = tmp_path / "own.toml"
     config.write_text("[inpaint.patchmatch]\nradius = 2\n[method.patchmatch]\nradius = 4\n")

@@ -136,6 +136,14 @@ def test_a_regular_pattern_is_continued() -> None:
     assert psnr(result, image, mask) > 25  # harmonic: 10
 
 
+def test_a_bar_goes_on_through_a_mask_that_patches_alone_cannot_bridge() -> None:
+    y, x = np.mgrid[:150, :170]
+    bar = np.abs(y - 75 - 0.5 * (x - 85)) < 8
+    image = (texture(150, 170, seed=3) * 0.15 + np.where(bar, 0.1, 0.7)[..., None]).astype(np.float32)
+    mask = box_mask(150, 170, 25, 35, 100)
+    assert psnr(inpaint_array(PatchMatch(), image, mask), image, mask) > 25  # without `lines`: 17
+
+
 def test_rough_surfaces_stay_rough() -> None:
     image, mask = texture(140, 160, seed=4), box_mask(140, 160, 50, 60, 36)
 

@@ -12,6 +12,7 @@ from vidinpaint.core.errors import SettingError
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.window import Box, Plan, Window
 from vidinpaint.inpainters.interface import inpaint_array
+from vidinpaint.inpainters.pde.coherence import Coherence
 from vidinpaint.inpainters.pde.harmonic import Harmonic
 from vidinpaint.inpainters.pde.telea import Telea
 from vidinpaint.masks.fit import MaskFit
@@ -107,10 +108,10 @@ def test_without_unfilled_pixels_nothing_changes() -> None:
     assert (inpainted(Inpaint(), 16, []).source[:, MASK] == Source.PROPAGATED).all()
 
 
-def test_detail_is_reduced_towards_the_harmonic_interpolation() -> None:
+def test_detail_is_reduced_towards_lines_that_go_on() -> None:
     image = np.where(MASK[..., None], np.float32(0), SCENE)
     full, half, none = (image_synthesis("telea", {}, detail)(image, MASK) for detail in (1.0, 0.5, 0.0))
-    assert np.allclose(none, inpaint_array(Harmonic(), image, MASK), atol=1e-6)
+    assert np.allclose(none, inpaint_array(Coherence(), image, MASK), atol=1e-6)
     assert np.allclose(half, (full + none) / 2, atol=1e-6)
     assert np.array_equal(half[~MASK], SCENE[~MASK])
 

@@ -96,7 +96,7 @@ def resolved_settings(
     tables += _option_tables(pipeline, graph, options)
     own_config = config_table if isinstance(config, str) and config.endswith(".toml") else {}
     asked = merge(own_config, *tables)
-    implied = _rendering(asked, graph), _codec(asked, graph, output), _fitting(asked, graph), _method(asked)
+    implied = _rendering(asked, graph), _codec(asked, graph, output), _fitting(asked, graph)
     chosen = merge(config_table, *tables, *implied)
     resolved = merge(chosen, graph.with_settings(chosen).resolved())
     configured = graph.with_settings(resolved)
@@ -162,12 +162,6 @@ def _fitting(asked: Table, graph: Graph) -> Table:
     if "mask_fit" not in graph.by_name or "grow" not in asked.get("mask", {}):
         return {}
     return {"mask_fit": {"on": False, "complete": asked["mask"]["grow"] != 0}}
-
-
-def _method(asked: Table) -> Table:
-    """An inpainter that a user chooses is used behind objects, too, unless they choose another one there."""
-    settings = asked.get("reference_frames", {})
-    return {"reference_frames": {"behind_objects": settings["method"], **settings}} if "method" in settings else {}
 
 
 def _setting_value(name: str, value: Any) -> Any:

@@ -44,10 +44,6 @@ class CompleteReferenceFrames(UsesInpainters):
     count: int = setting(16, "Maximum number of reference frames per shot.", low=1, high=64, unit="frames")
     method: str = setting("patchmatch", "Inpainter, for images, of what no reference frame shows.")
     detail: float = detail_setting()
-    behind_objects: str = setting(
-        "shift_map",
-        "Inpainter behind objects that the masks outline, in place of `method`; all of its detail is kept.",
-    )
     clean_plates: str = setting(
         "", "Pictures of the place without what is removed, a path a line; with @TIME for one shot only."
     )
@@ -56,8 +52,7 @@ class CompleteReferenceFrames(UsesInpainters):
 
     def __post_init__(self) -> None:
         super().__post_init__()
-        for outlined in (False, True):
-            self._synthesis(outlined)
+        self._synthesis(outlined=False)
         parse_plates(self.clean_plates)
 
     def method_classes(self) -> dict[str, type]:
@@ -83,9 +78,8 @@ class CompleteReferenceFrames(UsesInpainters):
         return ReferenceSet(read, self._synthesis(mask_fit.follows))
 
     def _synthesis(self, outlined: bool) -> InpaintImage:
-        """What no reference frame shows; outlined: whether the masks outline objects."""
-        method, detail = (self.behind_objects, 1.0) if outlined else (self.method, self.detail)
-        return image_synthesis(method, self.options, detail)
+        """What no reference frame shows; outlined: whether the masks outline objects, behind which all detail stays."""
+        return image_synthesis(self.method, self.options, 1.0 if outlined else self.detail)
 
     def _plate_frames(self, reader: Reader, plan: Plan, shot: int, frame: ShotFrame) -> list[ShotFrame]:
         """The clean plates of a shot, numbered like frames before it; frame: any one of the shot."""

@@ -1,8 +1,8 @@
-"""What stages with inpainters share: an inpainter by its name, its detail reduced towards a smooth interpolation.
+"""What stages with inpainters share: an inpainter by its name, its detail reduced towards smoothly continued lines.
 
 What an inpainter synthesises is plausible, but it is not what was there: its detail is right only by chance, and has
 twice the error of no detail at all. Keeping a fraction of it, `detail`, looks the same and has less error (0.7 gained
-0.4 to 1.2 dB on closed masks in the development clips).
+0.4 to 1.2 dB on closed masks in the development clips). Lines keep their contrast, since both parts have them.
 """
 
 from collections.abc import Mapping
@@ -15,6 +15,7 @@ from vidinpaint.core.errors import SettingError
 from vidinpaint.core.registry import build, load, names
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.inpainters.interface import ImageInpainter, VideoInpainter, inpaint_array
+from vidinpaint.inpainters.pde.coherence import Coherence
 from vidinpaint.inpainters.pde.harmonic import Harmonic
 from vidinpaint.propagation.synthesise import InpaintImage
 
@@ -39,7 +40,7 @@ class UsesInpainters(Settings):
 
 def detail_setting() -> Any:
     """The setting of every stage that reduces the detail of an inpainter."""
-    return setting(0.7, "Fraction of the method's detail that is kept: 1 keeps all, 0 is smooth.", low=0, high=1)
+    return setting(0.8, "Fraction of the method's detail that is kept: 1 keeps all, 0 is smooth.", low=0, high=1)
 
 
 def inpainter_classes(kind: type = object) -> dict[str, type]:
@@ -57,7 +58,7 @@ def build_inpainter(name: str, options: Options) -> ImageInpainter | VideoInpain
 def image_synthesis(name: str, options: Options, detail: float) -> InpaintImage:
     """A function that inpaints one image: (float32 (H, W, 3), mask bool (H, W)) -> float32 (H, W, 3).
 
-    detail   0 to 1: fraction of the difference from the harmonic interpolation that is kept
+    detail   0 to 1: fraction of the difference from a smooth continuation of the lines that is kept
     Raises SettingError for an unknown inpainter, and for one that inpaints only whole videos.
     """
     inpainter = build_inpainter(name, options)
@@ -68,7 +69,7 @@ def image_synthesis(name: str, options: Options, detail: float) -> InpaintImage:
         result = inpaint_array(inpainter, image, mask)
         if detail == 1 or isinstance(inpainter, Harmonic):
             return result
-        smooth = inpaint_array(Harmonic(), image, mask)
+        smooth = inpaint_array(Coherence(), image, mask)
         return np.where(mask[..., None], smooth + np.float32(detail) * (result - smooth), result)
 
     return synthesise

@@ -3,8 +3,9 @@
 Each patch that touches the mask is matched with a clean one elsewhere (`matching`); the matches vote for colours and
 for differences of neighbours; the mask is inpainted according to the votes (`voting`). This is repeated, as in
 expectation maximisation, from a size at which the mask is a few pixels wide up to full size. Patches that touch the
-mask are never copied. Four things are essential:
+mask are never copied. Five things are essential:
 
+- Lines and edges are continued first (`coherence`), and that guess leads the first matches.
 - Guessed pixels count less in comparisons the deeper they lie in the mask.
 - Differences are copied, not colours: patches adapt to the light at their destination, and large regions get their
   colours from all around the mask, which matching alone leaves to chance.
@@ -30,6 +31,7 @@ import numpy as np
 
 from vidinpaint.core.progress import report_progress
 from vidinpaint.core.settings import setting
+from vidinpaint.inpainters.exemplar.line_guide import along_lines
 from vidinpaint.inpainters.exemplar.matching import (
     MAX_RADIUS,
     Search,
@@ -63,9 +65,10 @@ MIN_PARALLEL = 8192  # patches; with fewer, threads wait for each other longer t
 class PatchMatch(ImageInpainter):
     """PatchMatch completion: patches of the same image, for large and textured masks."""
 
+    lines: bool = setting(True, "Whether lines and edges are continued first, and lead the patches.")
     radius: int = setting(3, "Radius of the patches.", low=1, high=MAX_RADIUS, unit="pixels")
     rounds: int = setting(3, "Rounds of matching and voting at full size.", low=1, high=100)
-    coarsest_rounds: int = setting(12, "Rounds of matching and voting at the coarsest size.", low=1, high=1000)
+    coarsest_rounds: int = setting(6, "Rounds of matching and voting at the coarsest size.", low=1, high=1000)
     scans: int = setting(2, "Scans of matching per round.", low=1, high=100)
     seed: int = setting(0, "Seed of the random search.", low=0, high=1_000_000)
 
@@ -74,12 +77,15 @@ class PatchMatch(ImageInpainter):
 
     def inpaint(self, image: np.ndarray, mask: np.ndarray) -> np.ndarray:
         """See `ImageInpainter`."""
-        return self.inpaint_guided(image, mask, None)
+        return self.inpaint_guided(image, mask, along_lines(image, mask) if self.lines else None, EXTRA_RADIUS)
 
-    def inpaint_guided(self, image: np.ndarray, mask: np.ndarray, guide: np.ndarray | None) -> np.ndarray:
+    def inpaint_guided(
+        self, image: np.ndarray, mask: np.ndarray, guide: np.ndarray | None, extra_radius: int = 0
+    ) -> np.ndarray:
         """As `inpaint`; guide (h, w, 3): a guess of the whole image at a smaller size, which determines the structure.
 
         The largest size not larger than the guide is the first one, and there the guide counts like known pixels.
+        extra_radius: pixels by which patches are larger at coarser sizes, where they may then correct the guide.
         """
         radius = usable_radius(mask, self.radius)
         if radius == 0:
@@ -90,9 +96,9 @@ class PatchMatch(ImageInpainter):
         layers = build_pyramid(with_texture(image, mask), mask, radius)
         layers = [Layer(layer.image * _channel_weights(depth), layer.mask) for depth, layer in enumerate(layers)]
         depth, trust = (len(layers) - 1, TRUST) if guide is None else (_depth_of(guide, layers), 1.0)
-        larger = min(radius + EXTRA_RADIUS, MAX_RADIUS) if guide is None else radius  # a guide knows the structure
+        larger = min(radius + extra_radius, MAX_RADIUS)
         layer, search = layers[depth], _search(layers[depth].mask, larger if depth > 0 else radius, radius, trust)
-        guess = push_pull(layer.image, ~layer.mask) if guide is None else _guess(guide, layer, depth)
+        guess = push_pull(layer.image, ~layer.mask) if guide is None else _guess(guide, layer)
         matches = random_matches(search, self._seed(depth))
         guess, matches = self._rounds(layer, search, guess, matches, depth, self.coarsest_rounds, max(layer.shape))
         while depth > 0:
@@ -140,11 +146,14 @@ def _depth_of(guide: np.ndarray, layers: list[Layer]) -> int:
     return next(fits, len(layers) - 1)
 
 
-def _guess(guide: np.ndarray, layer: Layer, depth: int) -> np.ndarray:
-    """The layer's image (H, W, CHANNELS) with the guide and its roughness under the mask."""
-    scaled = cv2.resize(guide, layer.shape[::-1], interpolation=cv2.INTER_AREA)
-    channels = with_texture(scaled, np.zeros_like(layer.mask)) * _channel_weights(depth)
-    return np.where(layer.mask[..., None], channels, layer.image).astype(np.float32, order="C")
+def _guess(guide: np.ndarray, layer: Layer) -> np.ndarray:
+    """The layer's image (H, W, CHANNELS) with the colours of the guide under the mask.
+
+    Roughness comes from the surroundings: a guide is smooth, and would call for blurred patches.
+    """
+    guess = push_pull(layer.image, ~layer.mask)
+    guess[layer.mask, :3] = cv2.resize(guide, layer.shape[::-1], interpolation=cv2.INTER_AREA)[layer.mask]
+    return guess
 
 
 def _channel_weights(depth: int) -> np.ndarray:

@@ -1,4 +1,4 @@
-"""Masks that are missing between others, or whose edges jump, are completed, unless they were made so on purpose."""
+"""Masks that are missing between others, late or jumping are completed, unless they were made so on purpose."""
 
 import itertools
 from pathlib import Path
@@ -15,9 +15,14 @@ T, H, W, RADIUS = 24, 120, 200, 14
 DROPPED = (3, 4, 8, 11, 12, 13, 17, 20)
 
 
-def discs(radius: int) -> np.ndarray:
+def discs(radius: int, late: int = 0) -> np.ndarray:
     y, x = np.mgrid[:H, :W]
-    return np.stack([np.hypot(x - 30 - 6 * t, y - 60 - 10 * np.sin(t / 4)) <= radius for t in range(T)])
+    return np.stack([np.hypot(x - 30 - 6 * t, y - 60 - 10 * np.sin(t / 4)) <= radius for t in range(-late, T - late)])
+
+
+def jumping() -> np.ndarray:
+    radii = itertools.cycle((RADIUS + 3, RADIUS - 2, RADIUS + 1, RADIUS - 4, RADIUS + 2))
+    return np.stack([discs(radius)[t] for t, radius in zip(range(T), radii)])
 
 
 @pytest.fixture(scope="module")
@@ -80,9 +85,31 @@ def test_they_follow_what_players_show(clip: np.ndarray, tmp_path: Path) -> None
 
 
 def test_masks_whose_edges_jump_are_completed(clip: np.ndarray) -> None:
-    radii = itertools.cycle((RADIUS + 3, RADIUS - 2, RADIUS + 1, RADIUS - 4, RADIUS + 2))
-    masks = np.stack([discs(radius)[t] for t, radius in zip(range(T), radii)])
+    masks = jumping()
     result = vidinpaint.inpaint(clip, masks, config="preview")
     remaining = np.array([(result[t] == clip[t]).all(-1)[disc].mean() for t, disc in enumerate(discs(RADIUS))])
     without = np.array([(~mask)[disc].mean() for mask, disc in zip(masks, discs(RADIUS))])
     assert remaining[1:-1].mean() < 0.2 * without[1:-1].mean()
+
+
+@pytest.mark.parametrize("late", [2, -1])
+def test_masks_that_are_late_or_early_leave_nothing_standing(clip: np.ndarray, late: int) -> None:
+    masks = discs(RADIUS, late)
+    result = vidinpaint.inpaint(clip, masks, config="preview", shadows=False)
+    remaining = np.array([(result[t] == clip[t]).all(-1)[disc].mean() for t, disc in enumerate(discs(RADIUS))])
+    assert remaining[2:-2].max() < 0.02
+    assert remaining.max() < 0.1  # at the ends, masks are carried along the motion
+
+
+def test_masks_of_nothing_in_the_picture_are_not_late() -> None:
+    frames, masks = (pan(T, H, W, 1.0) * 255).astype(np.uint8), discs(RADIUS)
+    np.testing.assert_array_equal(vidinpaint.inpaint(frames, masks, config="preview")[~masks], frames[~masks])
+
+
+@pytest.mark.parametrize("fault", ["late", "jump"])
+def test_masks_are_completed_only_in_the_time_that_they_are_for(clip: np.ndarray, tmp_path: Path, fault: str) -> None:
+    for number, mask in enumerate(discs(RADIUS, 2) if fault == "late" else jumping()):
+        cv2.imwrite(str(tmp_path / f"{number}.png"), mask * np.uint8(255))
+    result = vidinpaint.inpaint(clip, f"{tmp_path}@0-0.8", config="preview")
+    np.testing.assert_array_equal(result[21:], clip[21:])
+    assert (result[10] == clip[10]).all(-1)[discs(RADIUS)[10]].mean() < 0.05

@@ -11,12 +11,14 @@ class MaskFit:
     rim       pixels by which it reaches past them
     missing   ranges of frames start:stop whose masks are missing, see `missing_ranges`
     unsteady  whether their edges jump, see `is_unsteady`
+    late      frames by which they are late, negative if early, see `lateness`
     """
 
     follows: bool = False
     rim: int = 0
     missing: tuple[tuple[int, int], ...] = ()
     unsteady: bool = False
+    late: int = 0
 
     @property
     def tracked(self) -> bool:

@@ -30,18 +30,18 @@ def is_unsteady(masks: Masks, frames: Sequence[int], grey: ReadGrey, motion: Mot
 
     The jump is in pixels of the small pictures; the ratio is that to how far the masks before and after differ.
     """
-    measured = [_jump(masks.read(frame - 1, frame + 2), grey(frame - 1, frame + 2), motion) for frame in frames]
+    measured = [_jump(masks.read(frame - 1, frame + 2), frame, grey, motion) for frame in frames]
     found = np.array([one for one in measured if one])
     return bool(len(found) and (np.median(found, axis=0) >= (MIN_JUMP, MIN_RATIO, MIN_OVERLAP)).all())
 
 
-def _jump(masks: np.ndarray, frames: np.ndarray, motion: Motion) -> tuple[float, float, float] | None:
+def _jump(masks: np.ndarray, frame: int, grey: ReadGrey, motion: Motion) -> tuple[float, float, float] | None:
     """Jump and ratio of the middle one of three masks, and the overlap of the others; None where one is empty."""
     if not masks.any((1, 2)).all():
         return None
     if (masks == masks[1]).all():
         return 0.0, 0.0, 1.0
-    pictures = [small(frame) for frame in frames]
+    pictures = [small(picture) for picture in grey(frame - 1, frame + 2)]
     before, after = (share > 0.5 for share in _beside(masks, pictures, motion))
     mask = reduced(masks[1], pictures[1]) > 0.5
     border = cv2.morphologyEx(mask.astype(np.uint8), cv2.MORPH_GRADIENT, np.ones((3, 3), np.uint8))
@@ -71,6 +71,8 @@ class SteadyMasks:
 
     def __call__(self, start: int, stop: int, given: np.ndarray) -> np.ndarray:
         """The masks given bool (stop - start, H, W) of the frames start:stop, completed; see `Masks.edited`."""
+        if given.ndim == 2:  # outside of the times for which the masks are given
+            return given
         inner = (frame not in self._edges for frame in range(start, stop))
         frames = zip(range(start, stop), given, inner)
         return np.stack([mask | unpacked(self._made(frame)) if whole else mask for frame, mask, whole in frames])

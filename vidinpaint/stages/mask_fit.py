@@ -16,6 +16,7 @@ from vidinpaint.masks.carrying import ReadGrey
 from vidinpaint.masks.fit import MaskFit
 from vidinpaint.masks.fringe import fringe_width
 from vidinpaint.masks.growing import grown
+from vidinpaint.masks.late import MOST_LATE, TimelyMasks, lateness
 from vidinpaint.masks.masks import Masks
 from vidinpaint.masks.missing import MissingMasks, missing_ranges
 from vidinpaint.masks.specs import MaskSpec
@@ -40,7 +41,7 @@ class MeasureFit(Settings):
     on: bool = setting(True, "Whether masks that end inside an object are widened.")
     complete: bool = setting(
         True,
-        "Whether masks that are missing in a few frames, or whose edges jump, are completed from those beside them.",
+        "Whether masks that are missing in a few frames, late or jumping are completed from those beside them.",
     )
     name: ClassVar[str] = "mask_fit"
     phase: ClassVar[Phase] = "plan"
@@ -54,9 +55,7 @@ class MeasureFit(Settings):
             return MaskFit()
         fit = MaskFit()
         if self.complete and len(mask_specs) == 1:  # between several, frames may be left out on purpose
-            frames = _chosen(given_masks, [t for start, stop in timeline.shots for t in range(start + 1, stop - 1)])
-            unsteady = is_unsteady(given_masks, frames, _stored_grey(reader, timeline), Dis().between)
-            fit = MaskFit(missing=missing_ranges(given_masks, timeline.shots), unsteady=unsteady)
+            fit = _faults(given_masks, timeline, _stored_grey(reader, timeline))
         if self.on:
             fringe = _fringe(reader, timeline, _completed(reader, timeline, given_masks, fit))
             fit = replace(fit, follows=fringe > 0, rim=fringe + MORE if fringe else 0)
@@ -72,6 +71,19 @@ class CoverAnything:
 
     def __call__(self) -> MaskFit:
         return MaskFit()
+
+
+def _faults(masks: Masks, timeline: Timeline, grey: ReadGrey) -> MaskFit:
+    """What is wrong with the masks over time."""
+
+    def chosen(margin: int) -> list[int]:
+        return _chosen(masks, [t for start, stop in timeline.shots for t in range(start + margin, stop - margin)])
+
+    return MaskFit(
+        missing=missing_ranges(masks, timeline.shots),
+        unsteady=is_unsteady(masks, chosen(1), grey, Dis().between),
+        late=lateness(masks, chosen(MOST_LATE), grey),
+    )
 
 
 def _chosen(masks: Masks, frames: Sequence[int]) -> list[int]:
@@ -91,7 +103,7 @@ def _fringe(reader: Reader, timeline: Timeline, masks: Masks) -> int:
 
 @dataclass(frozen=True)
 class FitMasks:
-    """Completes masks that are missing or unsteady, and widens masks that end inside an object by its rim."""
+    """Completes masks that are missing, late or unsteady, and widens masks that end inside an object by its rim."""
 
     name: ClassVar[str] = "fitted_masks"
     phase: ClassVar[Phase] = "plan"
@@ -110,6 +122,10 @@ def _completed(reader: Reader, timeline: Timeline, masks: Masks, fit: MaskFit) -
         count = sum(stop - start for start, stop in fit.missing)
         note = f"{count} masks that are missing between others were made from these (--grow 0: none)"
         masks = masks.edited((), MissingMasks(masks, fit.missing, grey, motion), note)
+    if fit.late:
+        when = f"{abs(fit.late)} frame{'s' * (abs(fit.late) > 1)} too {'late' if fit.late > 0 else 'early'}"
+        note = f"the masks come {when}: what they mark at the right time was inpainted, too (--grow 0: not)"
+        masks = masks.edited((), TimelyMasks(masks, fit.late, grey, motion), note)
     if fit.unsteady:
         note = "the edges of the masks jump: what the masks beside them mark was inpainted, too (--grow 0: not)"
         masks = masks.edited((), SteadyMasks(masks, timeline.shots, grey, motion), note)

@@ -1,0 +1,87 @@
+"""Masks that come some frames late or early, as when a program numbers frames otherwise, or drops the first ones.
+
+They leave the front of the object standing. The outline of a mask lies on edges of the picture that it belongs to, and
+across plain areas in the pictures before and after. Of tight masks of seven real clips, moved by 1 to 3 frames, two
+thirds were recognised; those missed hardly move in the picture. Wide masks have no such outline, and need it less. None
+of 58 others was taken for late.
+"""
+
+from collections.abc import Sequence
+
+import cv2
+import numpy as np
+
+from vidinpaint.masks.carrying import Motion, ReadGrey, carried, enlarged, reduced, small
+from vidinpaint.masks.masks import Masks
+from vidinpaint.numerics.morphology import dilate
+from vidinpaint.numerics.threads import one_opencv_thread
+
+MOST_LATE = 3  # frames by which masks may be late or early
+MIN_FRAMES = 6  # that are measured; fewer may agree by chance
+MIN_GAIN, MIN_SHARE = 1.1, 0.7
+"""Ratio by which the edges along a mask of another frame are stronger than those along a frame's own, in the median;
+share of the frames in which that mask fits best of all."""
+DRIFT = 2  # pixels per frame by which a mask that is carried along the motion may go wrong
+MAX_EDGE = 60.0  # strength of an edge at most, so that one strong line does not decide
+
+
+def lateness(masks: Masks, frames: Sequence[int], grey: ReadGrey) -> int:
+    """Frames by which the masks are late, negative if early; 0 unless that is clear.
+
+    frames  those to measure; each has `MOST_LATE` more of its shot before it and after it
+    """
+    fits = []
+    for frame in frames:
+        around = masks.read(frame - MOST_LATE, frame + MOST_LATE + 1)
+        if around.any((1, 2)).all() and (around != around[MOST_LATE]).any():
+            fits.append(_fits(around, small(grey(frame, frame + 1)[0])))
+    if len(fits) < MIN_FRAMES:
+        return 0
+    gains = np.array(fits) / np.array(fits)[:, MOST_LATE, None]
+    best = int(np.median(gains, 0).argmax())
+    clear = np.median(gains[:, best]) >= MIN_GAIN and np.mean(gains.argmax(1) == best) >= MIN_SHARE
+    return best - MOST_LATE if clear else 0
+
+
+def _fits(masks: np.ndarray, picture: np.ndarray) -> list[float]:
+    """For each of some masks, how strong the edges of a picture uint8 (h, w) are that run along its outline."""
+    edges = _gradient(picture.astype(np.float32))
+    fits = []
+    for mask in masks:
+        across = _gradient(cv2.GaussianBlur(reduced(mask, picture), (0, 0), 1))
+        weight = np.hypot(*across)
+        along = np.minimum(np.abs((edges * across).sum(0)), MAX_EDGE * weight)
+        fits.append(float((along.sum() + 1) / (weight.sum() + 1)))
+    return fits
+
+
+def _gradient(picture: np.ndarray) -> np.ndarray:
+    """float32 (2, h, w)."""
+    return np.stack([cv2.Sobel(picture, cv2.CV_32F, dx, 1 - dx) for dx in (1, 0)])
+
+
+class TimelyMasks:
+    """Adds to each mask the one that belongs to its frame.
+
+    masks  of the clip, late by so many frames; grey and motion: see `vidinpaint.masks.carrying`
+    """
+
+    def __init__(self, masks: Masks, late: int, grey: ReadGrey, motion: Motion) -> None:
+        self._masks, self._late, self._grey, self._motion = masks, late, grey, motion
+
+    def __call__(self, start: int, stop: int, given: np.ndarray) -> np.ndarray:
+        """The masks given bool (stop - start, H, W) of the frames start:stop, completed; see `Masks.edited`."""
+        if given.ndim == 2:  # outside of the times for which the masks are given
+            return given
+        return np.asarray(given | np.stack([self._of(frame) for frame in range(start, stop)]))
+
+    def _of(self, frame: int) -> np.ndarray:
+        """At an end of the clip there is no mask for some frames: the nearest one is carried there."""
+        number = min(max(frame + self._late, 0), len(self._masks) - 1)
+        mask, shown = self._masks.read(number, number + 1)[0], number - self._late
+        if shown == frame:
+            return np.asarray(mask)
+        pictures = [small(picture) for picture in self._grey(min(shown, frame), max(shown, frame) + 1)]
+        with one_opencv_thread():
+            share = carried(mask, pictures[:: 1 if shown < frame else -1], self._motion)[-1]
+        return dilate(enlarged(share, mask), DRIFT * abs(frame - shown), "disc")

@@ -65,6 +65,12 @@ def test_sharpness_is_the_detail_inside_divided_by_that_of_the_ring() -> None:
     assert measured(flat)[0].sharpness == pytest.approx(DETAIL_FLOOR / (4 * 5 + DETAIL_FLOOR), rel=1e-3)
 
 
+def test_somebody_who_walks_through_the_ring_counts_less_than_a_change_of_all_of_it() -> None:
+    levels = np.full((2, HEIGHT, WIDTH), 20.0)
+    levels[1, :, 9:12] = 250  # a tenth of the ring
+    assert measured(levels)[0].flicker_ring < 2  # instead of 25
+
+
 def test_frozen_pixels_have_no_flicker() -> None:
     levels = np.stack([np.full((HEIGHT, WIDTH), 100.0), np.full((HEIGHT, WIDTH), 108.0)])
     frozen = np.where(inside(2), 100.0, levels)

@@ -21,7 +21,7 @@ from vidinpaint.numerics.threads import in_threads
 from vidinpaint.numerics.warping import bilinear
 
 RING = 10  # width, in pixels, of the ring around the mask
-MAX_WARP_ERROR = 15.0  # grey levels; larger differences along the motion are occlusions, count as this
+MAX_CHANGE = 15.0  # grey levels; larger changes over time are occlusions, or somebody who walks past, and count as this
 MAX_STEP = 8.0  # grey levels; larger steps are edges of the picture, a few of them would hide or feign a seam
 MAX_DETAIL = 40.0  # grey levels; the same for fine detail
 MAX_GRADIENT = 8.0  # grey levels per pixel; the same for structure
@@ -143,14 +143,14 @@ def _add_temporal(grey, following, zone, following_zone, flow, total, count):  #
             inside = zone[y, x] == 2
             k = 0 if inside else 1
             if following_zone[y, x] == zone[y, x]:
-                total[2 + k] += abs(following[y, x] - grey[y, x])
+                total[2 + k] += min(abs(following[y, x] - grey[y, x]), MAX_CHANGE)
                 count[2 + k] += 1
             target_x, target_y = np.float32(x) + flow[y, x, 0], np.float32(y) + flow[y, x, 1]
             if not (0 <= target_x <= W - 1 and 0 <= target_y <= H - 1):
                 continue
             if (following_zone[int(target_y + 0.5), int(target_x + 0.5)] == 2) != inside:
                 continue
-            total[k] += min(abs(bilinear(following, target_x, target_y) - grey[y, x]), MAX_WARP_ERROR)
+            total[k] += min(abs(bilinear(following, target_x, target_y) - grey[y, x]), MAX_CHANGE)
             count[k] += 1
 
 

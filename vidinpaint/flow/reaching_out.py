@@ -29,7 +29,7 @@ def reaching_out(flow: np.ndarray, background: np.ndarray, masks: np.ndarray) ->
         least = np.maximum(MIN_MOTION, MIN_SHARE * lengths(background[t]))
         return _reaching_out((lengths(flow[t] - background[t]) > least) & ~masks[t], masks[t])
 
-    return float(np.median(in_threads(of_pair, np.flatnonzero(masks.any((1, 2))))))
+    return float(np.median(in_threads(of_pair, np.flatnonzero(masks.any((1, 2))).tolist())))
 
 
 def _reaching_out(moving: np.ndarray, mask: np.ndarray) -> float:

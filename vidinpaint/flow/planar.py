@@ -36,8 +36,8 @@ def _fitted(flow: np.ndarray, known: np.ndarray) -> np.ndarray:
     rows, columns = np.nonzero(known[samples])
     if len(rows) < MIN_SAMPLES:
         return plane
-    distance = GRID * cv2.distanceTransform(known[samples].astype(np.uint8), cv2.DIST_L2, 3)[rows, columns]
-    weight = base = np.exp(-(distance.astype(np.float64) - GRID / 2).clip(max=H + W) / NEAR) + FAR_WEIGHT
+    steps = cv2.distanceTransform(known[samples].astype(np.uint8), cv2.DIST_L2, 3)[rows, columns].astype(np.float64)
+    weight = base = np.exp(-GRID * (steps - 0.5) / NEAR) + FAR_WEIGHT
     y, x = GRID // 2 + GRID * rows, GRID // 2 + GRID * columns
     points = np.column_stack([(x - W / 2) / W, (y - H / 2) / W, flow[y, x]])
     residual = np.empty_like(weight)

@@ -30,7 +30,7 @@ WORK: dict[str, dict[str, int]] = {
         "converted to RGB": 672768, "flow": 26600, "interpolated": 23600, "synthesised": 3600, "traced": 70800,
     },
     "moving camera, shadows": {
-        "converted to RGB": 595968, "flow": 1208552, "interpolated": 74720, "synthesised": 9, "traced": 67115,
+        "converted to RGB": 595968, "flow": 1792232, "interpolated": 74720, "synthesised": 9, "traced": 67115,
     },
 }  # fmt: skip
 """Pixels, by what is done with them."""

@@ -100,8 +100,8 @@ def _found(
 
     searched  bool (T, h, w): where it may be
     """
-    found, around = np.zeros_like(masks), flow_around(Dis(sparse=True), frames, masks)
-    passing = passing_by(around, masks)
+    found, around = np.zeros_like(masks), None
+    passing = passing_by(flow_around(Dis(sparse=True), frames, masks), masks)
     others = apart(passing, masks)  # the rest is the object's own shadow
     for _ in range(ROUNDS):
         joined = masks | found
@@ -111,6 +111,7 @@ def _found(
         propagate_at_rest(pixels, unknown)
         missing = unknown & ~joined & searched  # what is under the masks is not compared
         if missing.any():
+            around = around or flow_around(Dis(), pixels, unknown)  # without the shadow, which moves with the object
             propagate_once(pixels, missing, background_flow(around, unknown), STRICT, doubted=unknown)
         seen = near & searched & ~joined & ~others & ~missing
         found = found | belongings(frames, pixels, joined, seen, passing) & ~others

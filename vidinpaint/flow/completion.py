@@ -54,8 +54,7 @@ def background_planes(flow: np.ndarray, near: np.ndarray) -> np.ndarray:
     """
     planes = fit_planar(flow, ~near)
     sampled = near[:, ::SAMPLED, ::SAMPLED]
-    fields = planar_fields(planes, *sampled.shape[1:])  # the parameters do not depend on the size of the picture
-    length = lengths(fields)
+    length = lengths(planar_fields(planes, *sampled.shape[1:]))  # the parameters hold for any size of the picture
     mean = (length * sampled).sum((1, 2)) / np.maximum(sampled.sum((1, 2)), 1)
     planes[(mean < MIN_MOTION) & sampled.any((1, 2))] = 0
     return planes

@@ -2,7 +2,7 @@
 
 Positions are (x, y) in pixels, (0, 0) the centre of the first pixel. These are the innermost loops of the project;
 they are compiled into the kernels that call them. Their indices are unsigned, for which Numba does not test whether
-they count from the end: that would take a third of the time.
+they count from the end.
 """
 
 import numpy as np

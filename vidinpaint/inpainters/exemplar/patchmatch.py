@@ -2,7 +2,7 @@
 
 Each patch that touches the mask is matched with a clean one elsewhere (`matching`); the matches vote for colours and
 for differences of neighbours; the mask is inpainted according to the votes (`voting`). This is repeated, as in
-expectation maximisation, from a size at which the mask is a few pixels wide up to full size. Patches that touch the
+expectation maximisation, from a size at which the mask is shallow up to full size. Patches that touch the
 mask are never copied. Five things are essential:
 
 - Lines and edges are continued first (`coherence`), and that guess leads the first matches.

@@ -12,7 +12,7 @@ unexport PYTHONDONTWRITEBYTECODE
 PROCESSES := $(shell $(PYTHON) -c "import os; print(min(8, os.cpu_count() + 1))")
 PYTEST := $(BIN)/python -m pytest -n $(PROCESSES) --dist loadfile --no-loadscope-reorder
 
-.PHONY: demo test lint compile coverage fuzz formats docs check install bench clean
+.PHONY: demo test lint compile samples coverage fuzz formats docs check install bench clean
 
 demo: .venv/installed
 	$(BIN)/python sample_videos/demo.py demo
@@ -28,8 +28,14 @@ lint: .venv/installed
 	$(BIN)/lint-imports
 
 # Kernels that have changed since the installation; otherwise several processes of the tests compile the same ones.
+# The same for the modules that the tests import.
 compile: .venv/installed
 	$(BIN)/vidinpaint warm-up --quiet
+	$(BIN)/python -m pytest --collect-only --quiet --quiet > /dev/null || true  # the tests themselves say what fails
+
+# After a change to the scripts in sample_videos: they still render the clips that are committed.
+samples: .venv/installed
+	$(BIN)/python -m pytest tests/sample_script_cases.py
 
 # Which lines the tests run: a table of the files that are not wholly covered, and htmlcov/index.html with every line.
 coverage: .venv/installed

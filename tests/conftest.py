@@ -34,6 +34,29 @@ def small_weights(tmp_path_factory: pytest.TempPathFactory) -> dict[str, dict[st
     return write_small_weights(tmp_path_factory.mktemp("small"))
 
 
+@pytest.fixture(scope="module")
+def remembering_networks() -> Iterator[None]:
+    """Networks in ONNX format compute each picture once: for files whose tests show them the same scenes again."""
+    from vidinpaint.weights.onnx_network import OnnxNetwork
+
+    open_file, compute, results = OnnxNetwork.__init__, OnnxNetwork.__call__, {}
+
+    def opened(network: Any, path: Path, *arguments: Any, **options: Any) -> None:
+        network.path = path
+        open_file(network, path, *arguments, **options)
+
+    def remembered(network: Any, picture: Any) -> Any:
+        key = network.path, picture.shape, hash(picture.tobytes())
+        if key not in results:
+            results[key] = compute(network, picture)
+        return results[key].copy()
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(OnnxNetwork, "__init__", opened)
+        patch.setattr(OnnxNetwork, "__call__", remembered)
+        yield
+
+
 @pytest.fixture(scope="session")
 def s3_server() -> Iterator[str]:
     """The address of a server that speaks S3, on loopback, with nothing behind it but memory."""

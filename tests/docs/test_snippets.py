@@ -16,6 +16,8 @@ import pytest
 from tests.docs.blocks import Block, blocks
 from vidinpaint.cli import main
 
+pytestmark = pytest.mark.usefixtures("remembering_networks")
+
 ROOT = Path(__file__).parents[2]
 LISTINGS = ("extending.md", "pipelines.md")
 """Pages whose blocks are parts of files, not snippets to run."""
@@ -29,7 +31,7 @@ PAGES = sorted(
 EXECUTED = ("python", "bash")
 SHOWN = ("", "text", "toml", "yaml", "dockerfile", "csv", "json", "diff", "mermaid")
 """Languages of blocks that show something and are nothing to execute."""
-WIDTH, HEIGHT, FRAMES = 960, 540, 4
+WIDTH, HEIGHT, FRAMES = 480, 360, 4
 RATE = Fraction(1, 2)  # frames per second: few frames, but with room for the boxes and times that the pages name
 SLOW = {"inpaint", "batch"}
 """Commands that run with the config `preview` here where the page names none."""
@@ -113,6 +115,8 @@ def run_command(command: str) -> None:
         remove(Path(words[words.index("-o") + 1]))
     if words[1] in SLOW and "-o" in words and "--config" not in words:
         words += ["--config", "preview"]
+    if words[1] == "batch" and "-o" in words and "--workers" not in words:
+        words += ["--workers", "1"]  # every worker takes seconds to start
     prepare_masks(command)
     code: Any = 0
     try:

@@ -12,6 +12,8 @@ from vidinpaint.masks.sources.text import Text
 from vidinpaint.masks.specs import parse_mask
 from vidinpaint.weights.catalogue import BUNDLED_FOLDER
 
+pytestmark = pytest.mark.usefixtures("remembering_networks")
+
 START, STOP = 9, 40
 FRAMES = 50
 LINE = text_layer("Where were you?", 80, 165, 2)

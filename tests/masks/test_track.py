@@ -14,6 +14,8 @@ from vidinpaint.detection.detection import draw
 from vidinpaint.masks.sources.track import Track
 from vidinpaint.masks.specs import MaskSpec, parse_mask
 
+pytestmark = pytest.mark.usefixtures("remembering_networks")
+
 POSITIONS = [(60 + 6 * t, 60) for t in range(8)]
 BOX = f"{60 - RADIUS},{60 - RADIUS},{2 * RADIUS + 1},{2 * RADIUS + 1}"
 

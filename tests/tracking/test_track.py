@@ -9,6 +9,8 @@ from vidinpaint.core.window import Box
 from vidinpaint.tracking.object_in_box import ObjectInBox
 from vidinpaint.tracking.track import KeyMask, track
 
+pytestmark = pytest.mark.usefixtures("remembering_networks")
+
 ACROSS = [(30 + 8 * t, 45 + 3 * t) for t in range(12)]
 
 

@@ -13,6 +13,8 @@ from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.marks.find import find_marks as find
 from vidinpaint.detection.text.probability_map import Found
 
+pytestmark = pytest.mark.usefixtures("remembering_networks")
+
 HEIGHT, WIDTH, FRAMES = 120, 200, 48
 
 

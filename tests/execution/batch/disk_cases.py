@@ -10,8 +10,8 @@ from tests.execution.batch.batches import MASK, QUICK, clips, decoded, events, p
 from vidinpaint.cli import main
 
 
-def batch(source: Path, out: Path) -> int:
-    return main(["batch", f"{source}/*.mp4", "--mask", MASK, "-o", str(out), *QUICK, "--workers", "2"])
+def batch(source: Path, out: Path, workers: int = 1) -> int:
+    return main(["batch", f"{source}/*.mp4", "--mask", MASK, "-o", str(out), *QUICK, "--workers", str(workers)])
 
 
 def disk(place: Path, options: str) -> None:
@@ -24,7 +24,7 @@ def test_windows_stored_before_the_disk_was_full_are_kept(tmp_path: Path, capsys
     assert batch(source, large) == 0
     small.mkdir()
     disk(small, "size=220k")
-    assert batch(source, small) == 4
+    assert batch(source, small, workers=2) == 4
     shown = capsys.readouterr().err
     assert "disk full" in shown or "No space left" in shown
     records = [json.loads(path.read_text()) for path in small.glob(".vidinpaint/clips/*/??????.json")

@@ -17,15 +17,25 @@ from tests.execution.batch.batches import MASK, QUICK, clips, damage, decoded, e
 from vidinpaint.cli import main
 
 
-def batch(*arguments: object) -> int:
-    return main(["batch", *(str(argument) for argument in arguments), *QUICK, "--workers", "2"])
+def batch(*arguments: object, workers: int = 1) -> int:
+    """Every worker takes seconds to start."""
+    return main(["batch", *(str(argument) for argument in arguments), *QUICK, "--workers", str(workers)])
+
+
+@pytest.fixture(scope="module")
+def undisturbed(tmp_path_factory: pytest.TempPathFactory) -> tuple[Path, Path]:
+    """A folder of three clips of six windows, and one of their results."""
+    folder = tmp_path_factory.mktemp("undisturbed")
+    clips(folder / "in", 3, frames=36)
+    assert batch(folder / "in" / "*.mp4", "--mask", MASK, "-o", folder / "out") == 0
+    return folder / "in", folder / "out"
 
 
 def test_clips_that_fail_do_not_stop_the_others(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     source, out = tmp_path / "in", tmp_path / "out"
     clips(source, 20)
     manifest = listing(source, damage(source, [3, 4, 8, 12, 19]))
-    assert batch(manifest, "-o", out) == 4
+    assert batch(manifest, "-o", out, workers=2) == 4
     shown = capsys.readouterr().err.splitlines()
     assert shown[0].startswith("vidinpaint: expected all clips to succeed, found 5 of 20 that failed.")
     assert [line.split(":")[0].strip() for line in shown[1:]] == [f"line {n + 1}" for n in (3, 4, 8, 12, 19)]
@@ -86,11 +96,11 @@ def stored(out: Path) -> dict[str, str]:
 
 
 @interruptible.posix_only
-def test_windows_of_a_killed_driver_are_kept(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_windows_of_a_killed_driver_are_kept(
+    undisturbed: tuple[Path, Path], tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
     """The driver is killed, one segment is truncated and one corrupted; then the same command runs again."""
-    source, out = tmp_path / "in", tmp_path / "out"
-    clips(source, 3, frames=36)
-    assert batch(source / "*.mp4", "--mask", MASK, "-o", tmp_path / "undisturbed") == 0
+    (source, expected), out = undisturbed, tmp_path / "out"
     running = start(source, out)
     wait_for(out, 6)
     os.kill(running.pid, signal.SIGKILL)
@@ -106,8 +116,8 @@ def test_windows_of_a_killed_driver_are_kept(tmp_path: Path, capsys: pytest.Capt
         segment = record.with_name(json.loads(record.read_text())["segment"])
         segment.write_bytes(change(segment.read_bytes()))
     assert batch(source / "*.mp4", "--mask", MASK, "-o", out) == 0
-    assert decoded(out) == decoded(tmp_path / "undisturbed")
-    assert pixels(out) == pixels(tmp_path / "undisturbed")
+    assert decoded(out) == decoded(expected)
+    assert pixels(out) == pixels(expected)
     assert len(events(out, "begin")) == 2
     second_run = (out / ".vidinpaint" / "events.jsonl").read_text().rpartition('"begin"')[2].splitlines()[1:]
     assert sum(json.loads(line)["event"] == "inpainted" for line in second_run) == 20 - 6 * finished - len(before)
@@ -115,9 +125,8 @@ def test_windows_of_a_killed_driver_are_kept(tmp_path: Path, capsys: pytest.Capt
 
 @interruptible.posix_only
 @pytest.mark.parametrize("name", ["SIGKILL", "SIGSTOP"])
-def test_a_worker_that_dies_or_hangs_is_replaced(tmp_path: Path, name: str) -> None:
-    source, out = tmp_path / "in", tmp_path / "out"
-    clips(source, 3, frames=36)
+def test_a_worker_that_dies_or_hangs_is_replaced(undisturbed: tuple[Path, Path], tmp_path: Path, name: str) -> None:
+    (source, expected), out = undisturbed, tmp_path / "out"
     running = start(source, out, "--stall", "15")
     wait_for(out, 3)
     worker = int(events(out, "inpainted")[0]["by"].rpartition(":")[2])
@@ -125,8 +134,7 @@ def test_a_worker_that_dies_or_hangs_is_replaced(tmp_path: Path, name: str) -> N
     assert running.wait(120) == 0
     assert len(events(out, "lost")) == 1
     assert len(events(out, "inpainted")) == 18
-    assert batch(source / "*.mp4", "--mask", MASK, "-o", tmp_path / "undisturbed") == 0
-    assert decoded(out) == decoded(tmp_path / "undisturbed")
+    assert decoded(out) == decoded(expected)
 
 
 @interruptible.posix_only

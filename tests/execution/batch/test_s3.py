@@ -25,8 +25,8 @@ def upload(source: Path, bucket: str) -> None:
         folder.put(copy, path.name)
 
 
-def batch(*arguments: object) -> int:
-    return main(["batch", *(str(argument) for argument in arguments), *QUICK, "--workers", "2"])
+def batch(*arguments: object, workers: int = 1) -> int:
+    return main(["batch", *(str(argument) for argument in arguments), *QUICK, "--workers", str(workers)])
 
 
 def done(place: str) -> list[list[str]]:
@@ -43,7 +43,7 @@ def test_clips_masks_and_results_by_url(tmp_path: Path, bucket: str, capsys: pyt
     upload(source, bucket)
     options = ["--resize-mask", "--mask"]
     assert batch(f"{source}/*.mp4", *options, f"{source}/logo.png@0-5", "-o", local) == 0
-    assert batch(f"{bucket}/in/*.mp4", *options, f"{bucket}/in/logo.png@0-5", "-o", remote) == 0
+    assert batch(f"{bucket}/in/*.mp4", *options, f"{bucket}/in/logo.png@0-5", "-o", remote, workers=2) == 0
     assert done(remote) == sorted(pixels(local).values())
     fetched = tmp_path / "fetched"
     fetched.mkdir()

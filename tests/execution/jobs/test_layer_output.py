@@ -181,7 +181,7 @@ def test_unsuitable_places_are_refused_before_any_work(
 @pytest.mark.parametrize("keep_work", [False, True])
 def test_redo_changes_only_the_span(tmp_path: Path, name: str, keep_work: bool) -> None:
     source, output, layer = clip(tmp_path / "in.mp4"), tmp_path / "out.mkv", tmp_path / name
-    inpaint(source, output, layer, mask="20,16,24,20", codec="ffv1", keep_work=keep_work)
+    inpaint(source, output, layer, mask="20,16,24,20@1-1.6", codec="ffv1", keep_work=keep_work)
     before = pixels(layer)
     if keep_work:
         vidinpaint.redo(output, "30-33", "40,30,20,20")

@@ -62,9 +62,9 @@ def undisturbed(source: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
     return out
 
 
-def start(cluster: Cluster, source: Path, out: Path) -> subprocess.Popen[str]:
+def start(cluster: Cluster, source: Path, out: Path, workers: int = 2) -> subprocess.Popen[str]:
     command = [sys.executable, "-m", "vidinpaint", "batch", str(source / "*.mp4"), "--mask", MASK, "-o", str(out),
-               *QUICK, "--runner", "ray", "--address", cluster.address, "--workers", "3"]  # fmt: skip
+               *QUICK, "--runner", "ray", "--address", cluster.address, "--workers", str(workers)]  # fmt: skip
     return subprocess.Popen(command, stderr=subprocess.PIPE, text=True)
 
 
@@ -98,7 +98,7 @@ def test_three_nodes_give_what_one_process_gives(
     cluster: Cluster, source: Path, undisturbed: Path, tmp_path: Path
 ) -> None:
     """Then Prometheus sees what was done: Ray's agent on the node of the driver offers what the driver counts."""
-    wait(start(cluster, source, tmp_path / "out"))
+    wait(start(cluster, source, tmp_path / "out", workers=3))
     same(tmp_path / "out", undisturbed)
     assert len({event["by"] for event in events(tmp_path / "out", "inpainted")}) == 3
     assert len(events(tmp_path / "out", "inpainted")) == 3 * WINDOWS
@@ -128,27 +128,31 @@ def test_a_worker_that_is_killed(cluster: Cluster, source: Path, undisturbed: Pa
     same(tmp_path / "out", undisturbed)
 
 
-@pytest.mark.parametrize(("name", "code"), [("SIGKILL", -9), ("SIGTERM", 130)])
-def test_a_driver_that_is_ended(
-    cluster: Cluster, source: Path, undisturbed: Path, tmp_path: Path, name: str, code: int
-) -> None:
-    out = tmp_path / "out"
-    running = start(cluster, source, out)
-    inpainted(out, 6)
-    running.send_signal(getattr(signal, name))
-    _, shown = running.communicate(timeout=60)
-    assert running.returncode == code, shown
-    records = stable_records(out)  # the workers of a killed driver end after their current tasks
-    finished = {path.stem for path in out.glob(".vidinpaint/done/*.json")}
-    stored = sum(path.parent.name not in finished for path in records)
-    before = len(events_so_far(out))
-    wait(start(cluster, source, out))
-    assert len(events_so_far(out)) - before == WINDOWS * (3 - len(finished)) - stored
+def test_a_driver_that_is_ended(cluster: Cluster, source: Path, undisturbed: Path, tmp_path: Path) -> None:
+    """Twice: it is asked to end, then killed. No window that was stored is computed again."""
+    out, before, stored = tmp_path / "out", 0, 0
+    for ending, code in ((signal.SIGTERM, 130), (signal.SIGKILL, -9)):
+        running = start(cluster, source, out)
+        inpainted(out, before + 3)
+        running.send_signal(ending)
+        _, shown = running.communicate(timeout=60)
+        assert running.returncode == code, shown
+        stored_now, logged = stored_windows(out), len(events_so_far(out))
+        assert stored_now - stored >= logged - before
+        before, stored = logged, stored_now
+    wait(start(cluster, source, out, workers=1))
+    assert len(events_so_far(out)) - before == 3 * WINDOWS - stored
     same(out, undisturbed)
 
 
+def stored_windows(out: Path) -> int:
+    records = stable_records(out)  # the workers of a killed driver end after their current tasks
+    finished = {path.stem for path in out.glob(".vidinpaint/done/*.json")}
+    return WINDOWS * len(finished) + sum(path.parent.name not in finished for path in records)
+
+
 def test_a_node_that_is_lost(cluster: Cluster, source: Path, undisturbed: Path, tmp_path: Path) -> None:
-    running = start(cluster, source, tmp_path / "out")
+    running = start(cluster, source, tmp_path / "out", workers=3)
     inpainted(tmp_path / "out", 3)
     cluster.remove_node(cluster.list_all_nodes()[-1], allow_graceful=False)
     _, shown = running.communicate(timeout=120)
@@ -165,7 +169,7 @@ def test_clips_that_fail_do_not_stop_the_others(cluster: Cluster, tmp_path: Path
     source, out = tmp_path / "in", tmp_path / "out"
     clips(source, 10)
     manifest = listing(source, damage(source, [1, 3, 5, 7, 9]))
-    options = [*QUICK, "--runner", "ray", "--address", cluster.address, "--workers", "3"]
+    options = [*QUICK, "--runner", "ray", "--address", cluster.address, "--workers", "2"]
     done = subprocess.run([sys.executable, "-m", "vidinpaint", "batch", str(manifest), "-o", str(out), *options],
                           capture_output=True, text=True, timeout=120, check=False)  # fmt: skip
     assert done.returncode == 4, done.stderr

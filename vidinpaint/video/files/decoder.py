@@ -71,7 +71,7 @@ class Decoder:
             stream.codec_context.thread_count = 1
         elif threads.isdecimal() and int(threads):
             stream.codec_context.thread_count = int(threads)
-        self._opacity = opacity_decoder(stream)
+        self._opacity, self._at_start = opacity_decoder(stream), True
         return stream
 
     @property
@@ -85,7 +85,7 @@ class Decoder:
             self._container = None
 
     def from_start(self) -> Iterator[Stamped]:
-        """All frames. Reopens the file, the only way to rewind that every format supports."""
+        """All frames. Reopens a file that was read from: the only way to rewind that every format supports."""
         self.repaired, self.concealed, self.damaged, self.aspects = set(), set(), set(), {}
         return self._frames_from(None)
 
@@ -131,11 +131,14 @@ class Decoder:
                 if first[0] <= pts and self.clock.is_unique(first[0]):
                     return self._stamped(frames, first)
                 distance = max(2 * distance, first[0] - pts, second // 4)
-        self.stream = self._open()
+        if not self._at_start or self._container is None:
+            self.stream = self._open()
+        self._at_start = False
         return self._stamped(self._frames(None))
 
     def _frames_after_key(self, pts: int) -> Iterator[_Found]:
         """Seek to `pts` and yield the frames from the first sound key frame on; nothing if seeking fails."""
+        self._at_start = False
         try:
             position = self.clock.seek(self.container, self.stream, pts)
             if self._opacity:

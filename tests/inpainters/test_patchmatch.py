@@ -9,7 +9,7 @@ import pytest
 from tests.scenes import psnr, texture
 from vidinpaint.inpainters.exemplar import matching
 from vidinpaint.inpainters.exemplar.matching import CHANNELS, finer_matches, improve, prepare, random_matches
-from vidinpaint.inpainters.exemplar.patchmatch import PatchMatch
+from vidinpaint.inpainters.exemplar.patchmatch import PatchMatch, _guess
 from vidinpaint.inpainters.exemplar.pyramid import build_pyramid, clean_centres
 from vidinpaint.inpainters.exemplar.texture import GAIN, with_texture
 from vidinpaint.inpainters.exemplar.voting import relax, vote
@@ -196,3 +196,14 @@ def test_a_guide_decides_where_the_image_is_ambiguous() -> None:
         cleared = np.where(mask[..., None], np.float32(0), image)
         guided[edge] = PatchMatch().inpaint_guided(cleared, mask, guide)[50:70, 48:72].mean()
     assert guided[45] > guided[75] + 0.08
+
+
+def test_a_guide_is_as_rough_as_the_surroundings_and_rougher_along_its_edges() -> None:
+    """Otherwise blurred patches fit it best, and its edges become fog."""
+    mask, guide = box_mask(60, 60, 15, 15, 30), np.full((60, 60, 3), 0.2, np.float32)
+    guide[:30] = 0.8
+    image = np.float32(0.5) + np.random.default_rng(0).normal(0, 0.02, guide.shape).astype(np.float32)
+    layer = Layer(with_texture(image, mask), mask)
+    roughness = _guess(guide, layer, 0)[..., 3] / layer.image[~mask, 3].mean()
+    assert roughness[22, 20:40].mean() == pytest.approx(1, abs=0.3)
+    assert roughness[30, 20:40].min() > 4

@@ -73,7 +73,7 @@ FLOOR = {
     "heat": {"foliage": 20.1, "shading": 70.1, "edges": 25.9, "bricks": 13.0},
     "navier_stokes": {"foliage": 20.9, "shading": 45.1, "edges": 25.5, "bricks": 11.5},
     "patch_search": {"foliage": 19.3, "shading": 35.4, "edges": 15.0, "bricks": 18.0},
-    "patchmatch": {"foliage": 23.6, "shading": 60.0, "edges": 36.0, "bricks": 23.0},
+    "patchmatch": {"foliage": 23.6, "shading": 58.0, "edges": 36.0, "bricks": 23.0},
     "perona_malik": {"foliage": 21.2, "shading": 70.1, "edges": 30.6, "bricks": 12.5},
     "shift_map": {"foliage": 17.5, "shading": 28.0, "edges": 28.5, "bricks": 30.5},
     "telea": {"foliage": 22.4, "shading": 44.9, "edges": 26.0, "bricks": 11.7},

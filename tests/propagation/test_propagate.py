@@ -196,3 +196,12 @@ def test_traces_that_join_end_where_they_would_alone(monkeypatch: pytest.MonkeyP
         results.append(pixels)
     assert np.abs(results[0] - results[1]).max() < 0.05
     assert not np.array_equal(*results)
+
+
+def test_a_source_with_other_light_is_corrected_as_a_whole() -> None:
+    """Not only along the border of the mask, which would leave a light shard."""
+    truth = 0.8 * texture(64, 64)
+    frames, masks = np.stack([truth, truth + np.float32(0.1)]), np.zeros((2, 64, 64), bool)
+    masks[0, 20:44, 20:44] = True
+    propagate(frames, masks, uniform_flow(2, 64, 64, 0.0))
+    assert np.abs(frames[0] - truth).max() < 0.025

@@ -7,6 +7,8 @@ import pytest
 
 from tests.scenes import texture
 from vidinpaint.core.flow_pair import FlowPair
+from vidinpaint.core.window import Box
+from vidinpaint.propagation.followed_things import FollowedThing, _is_certain
 from vidinpaint.propagation.things_behind import show_things_behind
 
 T, HEIGHT, WIDTH = 40, 120, 200
@@ -59,3 +61,9 @@ def test_nothing_changes_where_nothing_passes(scene: tuple[np.ndarray, ...]) -> 
     result, shown = completed(scene, passing=False)
     assert not shown.any()
     assert np.array_equal(result[masks], np.repeat(ground[None], T, 0)[masks])
+
+
+def test_ground_that_seems_to_leap_once_is_no_thing() -> None:
+    steadily, leaping = np.arange(T) * SPEED, np.clip(np.arange(T) - (T - 5), 0, None) * 30
+    things = [FollowedThing(Box(0, 0, 60, 60), 0, np.c_[x, 0 * x], np.zeros((T, 2))) for x in (steadily, leaping)]
+    assert [_is_certain(thing) for thing in things] == [True, False]

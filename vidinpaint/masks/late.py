@@ -70,9 +70,7 @@ class TimelyMasks:
         self._masks, self._late, self._grey, self._motion = masks, late, grey, motion
 
     def __call__(self, start: int, stop: int, given: np.ndarray) -> np.ndarray:
-        """The masks given bool (stop - start, H, W) of the frames start:stop, completed; see `Masks.edited`."""
-        if given.ndim == 2:  # outside of the times for which the masks are given
-            return given
+        """The masks given bool (stop - start, H, W) of the frames start:stop, completed; see `Masks.completed`."""
         return np.asarray(given | np.stack([self._of(frame) for frame in range(start, stop)]))
 
     def _of(self, frame: int) -> np.ndarray:

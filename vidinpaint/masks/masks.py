@@ -60,6 +60,11 @@ class Masks:
             pieces += [interval.edited(start, stop, edit) for start, stop in pairwise(bounds)]
         return Masks(pieces, [*self._notes, *([note] if note else [])], self._files)
 
+    def completed(self, complete: Callable[[int, int, np.ndarray], np.ndarray], note: str) -> "Masks":
+        """As `edited`, but only where the masks change from frame to frame: `complete` always gets (T, H, W)."""
+        pieces = [one.edited(one.start, one.stop, complete) if one.moving else one for one in self._intervals]
+        return Masks(pieces, [*self._notes, note], self._files)
+
     def replaced(self, start: int, stop: int, others: "Masks") -> "Masks":
         """These masks, with others in the frames start:stop."""
         parts = [*self._between(0, start), *others._between(start, stop), *self._between(stop, len(self))]

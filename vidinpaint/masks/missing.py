@@ -44,7 +44,7 @@ class MissingMasks:
         self._made: dict[Range, list[bytes]] = {}
 
     def __call__(self, start: int, stop: int, given: np.ndarray) -> np.ndarray:
-        """The masks given bool (stop - start, H, W) of the frames start:stop, completed; see `Masks.edited`."""
+        """The masks given bool (stop - start, H, W) of the frames start:stop, completed; see `Masks.completed`."""
         completed = given.copy()
         for one in self._ranges:
             for frame in range(max(start, one[0]), min(stop, one[1])):

@@ -70,9 +70,7 @@ class SteadyMasks:
         self._made = lru_cache(HELD)(self._make)
 
     def __call__(self, start: int, stop: int, given: np.ndarray) -> np.ndarray:
-        """The masks given bool (stop - start, H, W) of the frames start:stop, completed; see `Masks.edited`."""
-        if given.ndim == 2:  # outside of the times for which the masks are given
-            return given
+        """The masks given bool (stop - start, H, W) of the frames start:stop, completed; see `Masks.completed`."""
         inner = (frame not in self._edges for frame in range(start, stop))
         frames = zip(range(start, stop), given, inner)
         return np.stack([mask | unpacked(self._made(frame)) if whole else mask for frame, mask, whole in frames])

@@ -17,6 +17,7 @@ NEAR_MASK = 10  # pixels beside a mask whose motion is not measured
 MIN_OWN = 0.2  # pixels per frame by which a thing moves relative to the ground at least
 MIN_POINTS = 5  # of which the motion is the median
 MIN_FRAMES, MIN_SIZES = 20, 0.5  # in which a thing is followed, and sizes of it that it travels meanwhile, at least
+USUAL = 75  # percentile of its speeds that counts; a leap of a few frames is a wrong measurement
 MIN_AREA = 400  # pixels, in the frame from which on it is followed
 JUMP = 3.0  # pixels per frame by which a thing may change its speed from one frame to the next
 MOST_LOST = 3  # frames in a row in which it cannot be measured: then the thing is hidden, or has left
@@ -101,7 +102,10 @@ def follow_things(greys: Greys, masks: np.ndarray, flow: FlowPair) -> Iterator[F
 
 def _is_certain(thing: FollowedThing) -> bool:
     way = (thing.places - thing.ground)[np.isfinite(thing.places[:, 0])]
-    return len(way) >= MIN_FRAMES and bool(np.hypot(*np.ptp(way, 0)) >= MIN_SIZES * np.sqrt(thing.box.area))
+    if len(way) < MIN_FRAMES:
+        return False
+    steadily = np.percentile(np.hypot(*np.diff(way, axis=0).T), USUAL) * len(way)
+    return bool(min(np.hypot(*np.ptp(way, 0)), steadily) >= MIN_SIZES * np.sqrt(thing.box.area))
 
 
 def _follow(greys: Greys, flow: FlowPair, labels: list[np.ndarray], at: int, region: np.ndarray) -> FollowedThing:

@@ -4,7 +4,8 @@ Per frame, the inpainted pixels u minimise  sum |u(q) - u(p) - g(p, q)|^2 + lamb
 (Perez et al. 2003, Poisson image editing; the screening term of Bhat et al. 2008, Fourier analysis of the 2D screened
 Poisson equation). c is the fused colour; the guidance g is the difference of the candidates where both neighbours
 come from the same frame, else the source frame's own gradient. lambda is high where the two directions agree: there
-is no seam to close, and a small constant lambda would smear (it costs 2 dB).
+is no seam to close. Elsewhere it is low, so that a source with other light is corrected as a whole and not only along
+its border: otherwise it stands out as a shard.
 """
 
 from typing import NamedTuple
@@ -17,14 +18,11 @@ from vidinpaint.numerics.warping import all_known, sample_colour
 from vidinpaint.propagation.fuse import has_any, has_both
 from vidinpaint.propagation.trace import Candidates
 
-FLOOR = 0.02  # lambda that every pixel has
+FLOOR = 0.003  # lambda that every pixel has; a correction reaches about 1 / sqrt(lambda) pixels
 AGREED = 2.0  # added where both directions agree
 AGREEMENT = 10 / 255  # colour difference over which that falls
-SINGLE = 0.1  # added where only one direction found a colour
-SINGLE_REACH = 20.0  # hops over which that falls
-SWEEPS = 30  # at most
+SWEEPS = 32  # at most
 MAX_LAST_CHANGE = np.float32(0.3 / 255)  # largest change of a sweep that is the last
-OMEGA = 1.6  # of successive over-relaxation
 
 
 class _Sources(NamedTuple):
@@ -68,18 +66,22 @@ def close_seams(
     float32 (N, 3), difference float32 (N,): colour difference of the two directions.
     """
     arrays = mask_pixels.arrays
-    screening = _screening(candidates, weights, difference)
-    equations = _Equations(target * screening[:, None], screening, np.zeros((len(mask_pixels), 4), bool))
+    screening = _screening(weights, difference)
+    equations = _Equations(target * screening[:, None], screening.copy(), np.zeros((len(mask_pixels), 4), bool))
     sources = _Sources(pixels, unknown, candidates.frame, candidates.position, candidates.colour, weights)
     run_in_ranges(_guide, len(index), arrays, index, sources, np.empty((len(index), 2, 3), np.float32), equations)
-    run_in_ranges(_solve, len(index), pixels, arrays, has_any(weights), equations)
+    run_in_ranges(_solve, len(index), pixels, arrays, has_any(weights), equations, _relaxation(screening))
 
 
-def _screening(candidates: Candidates, weights: np.ndarray, difference: np.ndarray) -> np.ndarray:
+def _screening(weights: np.ndarray, difference: np.ndarray) -> np.ndarray:
     """float32 (N,): lambda."""
     agreed = AGREED * np.exp(-((difference / AGREEMENT) ** 2))
-    single = SINGLE * np.exp(-np.maximum(candidates.hops[:, 0], candidates.hops[:, 1]) / SINGLE_REACH)
-    return np.asarray(FLOOR + np.where(has_both(weights), agreed, single), np.float32)
+    return np.asarray(FLOOR + agreed * has_both(weights), np.float32)
+
+
+def _relaxation(screening: np.ndarray) -> np.ndarray:
+    """float32 (N,): the factor of successive over-relaxation that is best for each lambda (Young 1954)."""
+    return np.asarray(2 / (1 + np.sqrt(1 - (4 / (4 + screening)) ** 2)), np.float32)
 
 
 @inner
@@ -169,18 +171,17 @@ def _guide(start, stop, mask_pixels, index, sources, scratch, equations):  # typ
 
 
 @kernel
-def _solve(start, stop, pixels, mask_pixels, found, equations):  # type: ignore[no-untyped-def]
-    """Relax frame by frame, in alternating order, until the largest change is small."""
+def _solve(start, stop, pixels, mask_pixels, found, equations, relaxation):  # type: ignore[no-untyped-def]
+    """Relax frame by frame, until the largest change is small."""
     offsets, ys, xs = mask_pixels
     right, inverse, joined = equations
-    omega = np.float32(OMEGA)
     for t in range(start, stop):
         picture = pixels[t]
         first, last = offsets[t], offsets[t + 1]
         for sweep in range(SWEEPS):
             largest = np.float32(0)
-            for entry in range(first, last):
-                k = entry if sweep % 2 == 0 else first + last - 1 - entry
+            fading = np.float32(1 - (sweep / SWEEPS) ** 4)  # over-relaxation to the end would leave ripples
+            for k in range(first, last):
                 if not found[k]:
                     continue
                 red, green, blue = right[k]
@@ -191,6 +192,7 @@ def _solve(start, stop, pixels, mask_pixels, found, equations):  # type: ignore[
                         green += picture[y, x, 1]
                         blue += picture[y, x, 2]
                 y, x = ys[k], xs[k]
+                omega = np.float32(1) + fading * (relaxation[k] - np.float32(1))
                 red = omega * (red * inverse[k] - picture[y, x, 0])
                 green = omega * (green * inverse[k] - picture[y, x, 1])
                 blue = omega * (blue * inverse[k] - picture[y, x, 2])

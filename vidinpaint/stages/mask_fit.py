@@ -121,14 +121,14 @@ def _completed(reader: Reader, timeline: Timeline, masks: Masks, fit: MaskFit) -
     if fit.missing:
         count = sum(stop - start for start, stop in fit.missing)
         note = f"{count} masks that are missing between others were made from these (--grow 0: none)"
-        masks = masks.edited((), MissingMasks(masks, fit.missing, grey, motion), note)
+        masks = masks.completed(MissingMasks(masks, fit.missing, grey, motion), note)
     if fit.late:
         when = f"{abs(fit.late)} frame{'s' * (abs(fit.late) > 1)} too {'late' if fit.late > 0 else 'early'}"
         note = f"the masks come {when}: what they mark at the right time was inpainted, too (--grow 0: not)"
-        masks = masks.edited((), TimelyMasks(masks, fit.late, grey, motion), note)
+        masks = masks.completed(TimelyMasks(masks, fit.late, grey, motion), note)
     if fit.unsteady:
         note = "the edges of the masks jump: what the masks beside them mark was inpainted, too (--grow 0: not)"
-        masks = masks.edited((), SteadyMasks(masks, timeline.shots, grey, motion), note)
+        masks = masks.completed(SteadyMasks(masks, timeline.shots, grey, motion), note)
     return masks
 
 

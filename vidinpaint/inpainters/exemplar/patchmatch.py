@@ -51,7 +51,8 @@ from vidinpaint.numerics.laplace import push_pull
 log = logging.getLogger(__name__)
 
 TRUST = 0.5  # factor of the weight of guessed pixels in comparisons per pixel of depth
-SPREAD = 2.0  # of the votes, in units of the 75th percentile of the distances
+SPREAD = 8.0  # of the votes, in units of the 75th percentile of the distances; with less, plain patches outvote edges
+HOLD = 0.05  # weight of voted colours relative to voted differences; with less, an edge that is lost becomes fog
 LAST_SPREAD = 0.02  # of the last votes, for a sharp result
 ROUGHNESS_DECAY = 0.5  # factor of the roughness per coarser size
 EXTRA_ROUNDS = 4  # per coarser size
@@ -98,7 +99,7 @@ class PatchMatch(ImageInpainter):
         depth, trust = (len(layers) - 1, TRUST) if guide is None else (_depth_of(guide, layers), 1.0)
         larger = min(radius + extra_radius, MAX_RADIUS)
         layer, search = layers[depth], _search(layers[depth].mask, larger if depth > 0 else radius, radius, trust)
-        guess = push_pull(layer.image, ~layer.mask) if guide is None else _guess(guide, layer)
+        guess = push_pull(layer.image, ~layer.mask) if guide is None else _guess(guide, layer, depth)
         matches = random_matches(search, self._seed(depth))
         guess, matches = self._rounds(layer, search, guess, matches, depth, self.coarsest_rounds, max(layer.shape))
         while depth > 0:
@@ -146,13 +147,16 @@ def _depth_of(guide: np.ndarray, layers: list[Layer]) -> int:
     return next(fits, len(layers) - 1)
 
 
-def _guess(guide: np.ndarray, layer: Layer) -> np.ndarray:
+def _guess(guide: np.ndarray, layer: Layer, depth: int) -> np.ndarray:
     """The layer's image (H, W, CHANNELS) with the colours of the guide under the mask.
 
-    Roughness comes from the surroundings: a guide is smooth, and would call for blurred patches.
+    Roughness comes from the surroundings, since a guide is smooth and would call for blurred patches; only along the
+    edges of the guide is it higher. depth: how often the layer was halved.
     """
     guess = push_pull(layer.image, ~layer.mask)
     guess[layer.mask, :3] = cv2.resize(guide, layer.shape[::-1], interpolation=cv2.INTER_AREA)[layer.mask]
+    edges = with_texture(guess[..., :3], np.zeros_like(layer.mask))[..., 3] * _channel_weights(depth)[3] / 2**depth
+    guess[layer.mask, 3] = np.maximum(guess[..., 3], edges)[layer.mask]
     return guess
 
 
@@ -167,7 +171,7 @@ def _inpainted(
     """The guess after a vote. Roughness is set as voted: unlike light, it does not continue across an edge."""
     scale = max(1.0, float(np.percentile(distances, 75)))  # at least one squared grey level
     votes = vote(search, guess, layer.mask, matches, distances, spread * scale)
-    result = relax(guess, layer.mask, votes)
+    result = relax(guess, layer.mask, votes, HOLD)
     result[layer.mask, 3] = votes.value[layer.mask, 3]
     return result
 

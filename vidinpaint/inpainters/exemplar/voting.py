@@ -55,15 +55,15 @@ def vote(
     return votes
 
 
-def relax(image: np.ndarray, mask: np.ndarray, votes: Votes) -> np.ndarray:
+def relax(image: np.ndarray, mask: np.ndarray, votes: Votes, screen: float = SCREEN) -> np.ndarray:
     """A new image (H, W, C) that follows the votes under the mask: the solution of a screened Poisson equation.
 
-    It minimises the sum of squares of (differences - voted differences), plus SCREEN times that of (values - voted
+    It minimises the sum of squares of (differences - voted differences), plus `screen` times that of (values - voted
     values), by successive over-relaxation, alternately forward and backward.
     """
     y, x = (axis.astype(np.int32) for axis in np.nonzero(mask))
     result = image.copy()
-    _relax(result, votes, y, x, SWEEPS, np.float32(OMEGA), np.float32(SCREEN))
+    _relax(result, votes, y, x, SWEEPS, np.float32(OMEGA), np.float32(screen))
     return result
 
 

@@ -10,6 +10,7 @@ import pytest
 
 import vidinpaint
 from tests.scenes import pan
+from vidinpaint.masks.missing import _either
 
 T, H, W, RADIUS = 24, 120, 200, 14
 DROPPED = (3, 4, 8, 11, 12, 13, 17, 20)
@@ -113,3 +114,13 @@ def test_masks_are_completed_only_in_the_time_that_they_are_for(clip: np.ndarray
     result = vidinpaint.inpaint(clip, f"{tmp_path}@0-0.8", config="preview")
     np.testing.assert_array_equal(result[21:], clip[21:])
     assert (result[10] == clip[10]).all(-1)[discs(RADIUS)[10]].mean() < 0.05
+
+
+def test_a_missing_mask_is_wider_where_its_two_guesses_lie_apart() -> None:
+    """A body that rests, and an arm that was in two places: it may be between them."""
+    one, other = np.zeros((2, 80, 80), np.float32)
+    one[50:70, 10:70] = other[50:70, 10:70] = 1
+    one[20:50, 25:29] = other[20:50, 41:45] = 1
+    either = _either(one, other) > 0.5
+    assert either[20:35, 25:45].all()
+    assert not either[70:].any()

@@ -1,8 +1,8 @@
 """Masks that are missing in a few frames, from those before and after, carried along the motion of the picture.
 
 Programs that make masks lose an object for a frame or two, and it would flash up in the result. With half of the masks
-of nine real clips left out at random, the masks made here held 95 to 100 % of the object (88 % where thin kite lines
-belong to it), in 1.1 to 1.3 times its area.
+of nine real clips left out at random, the masks made here held 98 to 100 % of the object, in 1.2 to 2.3 times its
+area (5 times where thin kite lines belong to it).
 """
 
 from collections.abc import Sequence
@@ -13,10 +13,11 @@ import numpy as np
 from vidinpaint.detection.detection import packed, unpacked
 from vidinpaint.masks.carrying import Motion, ReadGrey, carried, enlarged, small
 from vidinpaint.masks.masks import Masks
-from vidinpaint.numerics.morphology import dilate
+from vidinpaint.numerics.morphology import dilate, distance_outside
 from vidinpaint.numerics.threads import one_opencv_thread
 
 LONGEST = 12  # frames in a row
+DOUBTS = (2, 3, 5, 8, 12)  # pixels of the small pictures by which a mask is widened where it is in doubt
 
 Range = tuple[int, int]
 
@@ -63,6 +64,19 @@ class MissingMasks:
         with one_opencv_thread():
             forward = carried(before, pictures[:-1], self._motion)
             backward = carried(after, pictures[:0:-1], self._motion)[::-1]
-        either = [enlarged(np.maximum(*both), before) for both in zip(forward, backward)]
+        either = [enlarged(_either(*both), before) for both in zip(forward, backward)]
         count = len(either)
         return [dilate(mask, min(number + 1, count - number), "disc") for number, mask in enumerate(either)]
+
+
+def _either(one: np.ndarray, other: np.ndarray) -> np.ndarray:
+    """float32 (h, w), 0 to 1: what two guesses of a mask mark, and around it as much as they lie apart there.
+
+    Flow loses limbs that move fast; then the two differ, and the limb is near both of them.
+    """
+    either, first, second = np.maximum(one, other), one > 0.5, other > 0.5
+    if first.any() and second.any():
+        apart = first * distance_outside(~second) + second * distance_outside(~first)
+        for doubt in DOUBTS:
+            either[dilate(apart >= doubt, doubt, "disc")] = 1
+    return np.asarray(either)

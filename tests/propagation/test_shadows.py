@@ -5,6 +5,7 @@ import pytest
 
 import vidinpaint
 from tests.scenes import box_masks, pan
+from vidinpaint.numerics.morphology import dilate
 from vidinpaint.propagation.shadows import shadows
 
 T, H, W = 12, 120, 160
@@ -137,3 +138,11 @@ def test_only_shadows_on_the_ground_are_removed_if_asked() -> None:
     changed = (result != frames).any(-1)
     assert changed[below].mean() > 0.9
     assert changed[above].mean() < 0.1
+
+
+def test_grow_auto_takes_the_shadow_of_what_moves_and_a_number_does_not() -> None:
+    frames, masks, truth = moving_object()
+    shadow = (frames != truth).any(-1) & ~dilate(masks, 4)
+    auto, number = (vidinpaint.inpaint(frames, masks, grow=grow) for grow in ("auto", 3))
+    assert np.array_equal(number[shadow], frames[shadow])
+    assert np.abs(auto[shadow].astype(int) - truth[shadow]).mean() < 5

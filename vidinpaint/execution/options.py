@@ -158,10 +158,11 @@ def _codec(asked: Table, graph: Graph, output: str) -> Table:
 
 
 def _fitting(asked: Table, graph: Graph) -> Table:
-    """Masks are widened by what a user says, and with 0 taken exactly as they are."""
+    """Masks are widened by what a user says, and with 0 taken exactly as they are; `auto` is for objects."""
     if "mask_fit" not in graph.by_name or "grow" not in asked.get("mask", {}):
         return {}
-    return {"mask_fit": {"on": False, "complete": asked["mask"]["grow"] != 0}}
+    grow = asked["mask"]["grow"]
+    return {"mask_fit": {"on": False, "complete": grow != 0, "tracked": grow == AUTO}}
 
 
 def _setting_value(name: str, value: Any) -> Any:

@@ -43,6 +43,9 @@ class MeasureFit(Settings):
         True,
         "Whether masks that are missing in a few frames, late or jumping are completed from those beside them.",
     )
+    tracked: bool = setting(
+        False, "Whether masks that move come from tracking: their object's shadow and missed parts are removed, too."
+    )
     name: ClassVar[str] = "mask_fit"
     phase: ClassVar[Phase] = "plan"
 
@@ -59,6 +62,8 @@ class MeasureFit(Settings):
         if self.on:
             fringe = _fringe(reader, timeline, _completed(reader, timeline, given_masks, fit))
             fit = replace(fit, follows=fringe > 0, rim=fringe + MORE if fringe else 0)
+        if self.tracked and _move(given_masks):
+            fit = replace(fit, follows=True)
         return fit
 
 
@@ -90,6 +95,12 @@ def _chosen(masks: Masks, frames: Sequence[int]) -> list[int]:
     """Up to `MEASURED` of the frames that are masked in part, evenly spread."""
     marked = [frame for frame in frames if 0 < masks.share(frame) < 1]
     return [marked[place] for place in np.linspace(0, len(marked) - 1, min(MEASURED, len(marked))).astype(int)]
+
+
+def _move(masks: Masks) -> bool:
+    """Whether the masks change from frame to frame, as those of an object do; text and logos stay in place."""
+    pairs = [masks.read(frame, frame + 2) for frame in _chosen(masks, range(len(masks) - 1))]
+    return 2 * sum(bool((one != other).any()) for one, other in pairs) > len(pairs)
 
 
 def _fringe(reader: Reader, timeline: Timeline, masks: Masks) -> int:

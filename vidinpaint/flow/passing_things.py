@@ -10,7 +10,7 @@ from collections.abc import Sequence
 import cv2
 import numpy as np
 
-from vidinpaint.numerics.channels import lengths
+from vidinpaint.numerics.channels import lengths, pixels_where
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import in_threads
 
@@ -35,7 +35,10 @@ def passing_things(
     """
     samples = (slice(None), slice(None, None, GRID), slice(None, None, GRID))
     forward, backward = forward[samples], backward[samples]
-    ahead, behind = (_own(flow, plane[samples]) for flow, plane in zip((forward, backward), background))
+    ahead, behind = (
+        np.stack(in_threads(lambda one: _own(*one), zip(flow, plane[samples])))
+        for flow, plane in zip((forward, backward), background)
+    )
     moving = _moving(ahead, behind, still) & ~masks[samples]
     near = dilate(masks, BESIDE)[samples]
     ahead[near[:-1]] = behind[near[1:]] = 0
@@ -48,8 +51,7 @@ def _own(flow: np.ndarray, background: np.ndarray) -> np.ndarray:
     """Motion relative to the background, zero where it may be an error."""
     own = flow - background
     least = np.maximum(MIN_MOTION, MIN_SHARE * lengths(background))
-    own[lengths(own) < least] = 0
-    return np.asarray(own)
+    return pixels_where(lengths(own) < least, np.zeros_like(own), own)
 
 
 def _moving(ahead: np.ndarray, behind: np.ndarray, still: np.ndarray) -> np.ndarray:

@@ -14,6 +14,9 @@ from collections.abc import Sequence
 import cv2
 import numpy as np
 
+from vidinpaint.numerics.channels import channel_max
+from vidinpaint.numerics.threads import in_threads
+
 MAX_WIDTH = 5  # pixels of fringe
 MAX_DISTANCE = 14  # pixels from the mask within which the frame is compared
 MIN_EDGE = 1.5  # a fringe has at least this ratio of change across to along the border, relative to farther out
@@ -37,12 +40,15 @@ def fringe_width(frames: Sequence[np.ndarray], masks: np.ndarray | Sequence[np.n
     frames  float32 (H, W, 3) in [0, 1], one for each mask
     masks   bool (T, H, W), True = inpaint
     """
-    gradients, mixture = np.zeros((4, MAX_DISTANCE)), np.zeros(2)
-    for frame, mask in zip(frames, masks):
-        if mask.any() and not mask.all():
-            border = _Border.of(frame, mask)
-            gradients += border.gradients()
-            mixture += border.mixture()
+
+    def measure(frame: np.ndarray, mask: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
+        border = _Border.of(frame, mask)
+        return border.gradients(), border.mixture()
+
+    measured = in_threads(lambda one: measure(*one), [one for one in zip(frames, masks) if 0 < one[1].mean() < 1])
+    if not measured:
+        return 0
+    gradients, mixture = (np.sum(each, 0) for each in zip(*measured))
     edges = _ratio(*gradients[:2]) > MIN_EDGE
     width = MAX_WIDTH if edges.all() else int(np.argmin(edges))
     all_around = _ratio(*gradients[2:])[0] > MIN_ALL_AROUND
@@ -76,7 +82,7 @@ class _Border:
         counted = (bins >= 0) & (bins < MAX_DISTANCE) & (self.distance > 0)
         step_x, step_y = (step[counted] for step in _gradient(self.frame))
         x, y = self.away_x[counted][:, None], self.away_y[counted][:, None]
-        across, along = np.abs(step_x * x + step_y * y).max(-1), np.abs(step_x * y - step_y * x).max(-1)
+        across, along = channel_max(np.abs(step_x * x + step_y * y)), channel_max(np.abs(step_x * y - step_y * x))
         both = across + along + NOISE
         values = across, along, across / both, along / both
         return np.stack([np.bincount(bins[counted], value, MAX_DISTANCE) for value in values])

@@ -14,7 +14,7 @@ import numpy as np
 from vidinpaint.masks.carrying import Motion, ReadGrey, carried, enlarged, reduced, small
 from vidinpaint.masks.masks import Masks
 from vidinpaint.numerics.morphology import dilate
-from vidinpaint.numerics.threads import one_opencv_thread
+from vidinpaint.numerics.threads import in_threads, one_opencv_thread
 
 MOST_LATE = 3  # frames by which masks may be late or early
 MIN_FRAMES = 6  # that are measured; fewer may agree by chance
@@ -46,13 +46,14 @@ def lateness(masks: Masks, frames: Sequence[int], grey: ReadGrey) -> int:
 def _fits(masks: np.ndarray, picture: np.ndarray) -> list[float]:
     """For each of some masks, how strong the edges of a picture uint8 (h, w) are that run along its outline."""
     edges = _gradient(picture.astype(np.float32))
-    fits = []
-    for mask in masks:
+
+    def fit(mask: np.ndarray) -> float:
         across = _gradient(cv2.GaussianBlur(reduced(mask, picture), (0, 0), 1))
-        weight = np.hypot(*across)
+        weight = cv2.magnitude(*across)
         along = np.minimum(np.abs((edges * across).sum(0)), MAX_EDGE * weight)
-        fits.append(float((along.sum() + 1) / (weight.sum() + 1)))
-    return fits
+        return float((along.sum() + 1) / (weight.sum() + 1))
+
+    return in_threads(fit, masks)
 
 
 def _gradient(picture: np.ndarray) -> np.ndarray:

@@ -14,7 +14,7 @@ from vidinpaint.detection.detection import packed, unpacked
 from vidinpaint.masks.carrying import Motion, ReadGrey, carried, enlarged, small
 from vidinpaint.masks.masks import Masks
 from vidinpaint.numerics.morphology import dilate, distance_outside
-from vidinpaint.numerics.threads import one_opencv_thread
+from vidinpaint.numerics.threads import in_threads
 
 LONGEST = 12  # frames in a row
 DOUBTS = (2, 3, 5, 8, 12)  # pixels of the small pictures by which a mask is widened where it is in doubt
@@ -61,10 +61,9 @@ class MissingMasks:
         """
         pictures = [small(picture) for picture in self._grey(start - 1, stop + 1)]
         before, after = self._masks.read(start - 1, start)[0], self._masks.read(stop, stop + 1)[0]
-        with one_opencv_thread():
-            forward = carried(before, pictures[:-1], self._motion)
-            backward = carried(after, pictures[:0:-1], self._motion)[::-1]
-        either = [enlarged(_either(*both), before) for both in zip(forward, backward)]
+        ways = (before, pictures[:-1]), (after, pictures[:0:-1])
+        forward, backward = in_threads(lambda way: carried(*way, self._motion), ways)
+        either = [enlarged(_either(*both), before) for both in zip(forward, backward[::-1])]
         count = len(either)
         return [dilate(mask, min(number + 1, count - number), "disc") for number, mask in enumerate(either)]
 

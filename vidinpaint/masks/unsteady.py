@@ -16,7 +16,7 @@ import numpy as np
 from vidinpaint.detection.detection import packed, unpacked
 from vidinpaint.masks.carrying import Motion, ReadGrey, carried, enlarged, reduced, small
 from vidinpaint.masks.masks import Masks
-from vidinpaint.numerics.threads import one_opencv_thread
+from vidinpaint.numerics.threads import in_threads
 
 MIN_JUMP, MIN_RATIO = 0.15, 0.16
 MIN_OVERLAP = 0.58
@@ -53,8 +53,7 @@ def _jump(masks: np.ndarray, frame: int, grey: ReadGrey, motion: Motion) -> tupl
 
 def _beside(masks: np.ndarray, pictures: Sequence[np.ndarray], motion: Motion) -> tuple[np.ndarray, np.ndarray]:
     """The first and the last of three masks, carried to the middle one; see `carried`."""
-    with one_opencv_thread():
-        first, last = (carried(masks[at], [pictures[at], pictures[1]], motion)[0] for at in (0, 2))
+    first, last = in_threads(lambda at: carried(masks[at], [pictures[at], pictures[1]], motion)[0], (0, 2))
     return first, last
 
 

@@ -6,6 +6,7 @@ the directions are averaged with weights 1 / v^2.
 
 import numpy as np
 
+from vidinpaint.numerics.kernels import kernel, run_in_ranges
 from vidinpaint.propagation.trace import Candidates
 
 
@@ -19,9 +20,18 @@ def candidate_weights(candidates: Candidates) -> np.ndarray:
 
 def fuse(candidates: Candidates, weights: np.ndarray) -> np.ndarray:
     """float32 (N, 3): weighted mean colour of the candidates; zero if there are none."""
-    ahead, behind = weights[:, :1], weights[:, 1:]
-    total = np.maximum(ahead + behind, np.float32(1e-12))
-    return np.asarray((candidates.colour[:, 0] * ahead + candidates.colour[:, 1] * behind) / total, np.float32)
+    fused = np.empty((len(weights), 3), np.float32)
+    run_in_ranges(_weighted_mean, len(fused), candidates.colour, weights, fused)
+    return fused
+
+
+@kernel
+def _weighted_mean(start, stop, colour, weights, mean):  # type: ignore[no-untyped-def]
+    for k in range(start, stop):
+        ahead, behind = weights[k]
+        total = max(ahead + behind, np.float32(1e-12))
+        for c in range(3):
+            mean[k, c] = (colour[k, 0, c] * ahead + colour[k, 1, c] * behind) / total
 
 
 def has_any(weights: np.ndarray) -> np.ndarray:

@@ -15,8 +15,10 @@ import numpy as np
 
 from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.core.flow_pair import FlowPair
+from vidinpaint.numerics.channels import channel_mean, per_channel
 from vidinpaint.numerics.kernels import kernel, run_in_ranges
 from vidinpaint.numerics.morphology import dilate
+from vidinpaint.numerics.threads import in_threads
 
 PLACE = 15  # pixels per side of a place, the area over which variance is measured
 RING = 40  # pixels around the masks where noise is measured
@@ -68,12 +70,15 @@ def add_grain(
     corner = (place[0] + rows.start, place[1] + columns.start)
     root = _root(noise).T.astype(np.float32)
     pixels = canvas.pixels.copy()
-    for t, deviation in enumerate(missing):  # frame by frame: crops are large
-        lacking = deviation > 0
+
+    def add(t: int) -> None:  # frame by frame: crops are large
+        deviation, lacking = missing[t], missing[t] > 0
         if lacking.any():
             added = _field(first + t, corner, (1, *deviation.shape), noise.correlation, seed)[0][lacking] @ root
             view = pixels[t][rows, columns]
             view[lacking] = np.clip(view[lacking] + np.float32(strength) * deviation[lacking][:, None] * added, 0, 1)
+
+    in_threads(add, range(len(missing)))
     return Canvas(pixels, canvas.source)
 
 
@@ -132,15 +137,16 @@ def _resting(flow: FlowPair, pair: int, shape: tuple[int, ...]) -> np.ndarray:
 
 def _missing(pixels: np.ndarray, inpainted: np.ndarray, noise: Noise) -> np.ndarray:
     """float32 (T, H, W): standard deviation to add, as a fraction of the noise's; 0 where hardly any is missing."""
-    T = len(pixels)
+    both = inpainted[:-1] & inpainted[1:]
     total, pairs = np.zeros(inpainted.shape, np.float32), np.zeros(inpainted.shape, np.float32)
-    for pair in range(T - 1):
-        both = inpainted[pair] & inpainted[pair + 1]
-        if both.any():
-            variance = np.where(both, _variance(pixels[pair + 1] - pixels[pair], both), np.float32(0))
-            for t in (pair, pair + 1):
-                total[t] += variance
-                pairs[t] += both
+
+    def variance(pair: int) -> np.ndarray:
+        return np.where(both[pair], _variance(pixels[pair + 1] - pixels[pair], both[pair]), np.float32(0))
+
+    measured = np.flatnonzero(both.any((1, 2))).tolist()
+    for pair, of_pair in zip(measured, in_threads(variance, measured)):
+        total[pair : pair + 2] += of_pair
+        pairs[pair : pair + 2] += both[pair]
     own = total / np.maximum(pairs, 1) / 2
     share = np.clip(1 - own / np.float32(noise.variance), 0, 1)
     share[~inpainted | (share * noise.variance < MIN_NOISE**2)] = 0
@@ -150,15 +156,15 @@ def _missing(pixels: np.ndarray, inpainted: np.ndarray, noise: Noise) -> np.ndar
 def _mean(values: np.ndarray, counts: np.ndarray) -> np.ndarray:
     """Means (H, W, 3) over places, of the values with `counts` True."""
     weight = counts.astype(np.float32)
-    total = cv2.blur(values * weight[..., None], (PLACE, PLACE), borderType=cv2.BORDER_CONSTANT)
+    total = cv2.blur(values * per_channel(weight), (PLACE, PLACE), borderType=cv2.BORDER_CONSTANT)
     share = cv2.blur(weight, (PLACE, PLACE), borderType=cv2.BORDER_CONSTANT)
-    return np.asarray(total / np.maximum(share, np.float32(1e-6))[..., None])
+    return np.asarray(total / per_channel(np.maximum(share, np.float32(1e-6))))
 
 
 def _variance(difference: np.ndarray, counts: np.ndarray) -> np.ndarray:
     """float32 (H, W): variance of a difference (H, W, 3) over places, the mean of the channels."""
     spread = _mean(difference * difference, counts) - _mean(difference, counts) ** 2
-    return np.asarray(np.maximum(spread.mean(2), np.float32(0)))
+    return np.asarray(np.maximum(channel_mean(spread), np.float32(0)))
 
 
 def _bounds(mask: np.ndarray) -> tuple[slice, slice]:

@@ -88,9 +88,5 @@ def _propagate_part(
         weights[is_doubtful(candidates, weights, difference)] = 0
     if mismatch is not None:
         measure_mismatch(pixels, hidden, mask_pixels, candidates, weights, mismatch)
-    target, found = fuse(candidates, weights), has_any(weights)
-    t, y, x = mask_pixels.t[found], mask_pixels.y[found], mask_pixels.x[found]
-    pixels[t, y, x] = target[found]
-    close_seams(pixels, hidden, mask_pixels, index, candidates, weights, target, difference)
-    pixels[t, y, x] = np.clip(pixels[t, y, x], 0, 1)
-    unknown[t, y, x] = False
+    close_seams(pixels, hidden, mask_pixels, index, candidates, weights, fuse(candidates, weights), difference)
+    unknown[mask_pixels.t, mask_pixels.y, mask_pixels.x] = ~has_any(weights)

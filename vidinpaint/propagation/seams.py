@@ -61,7 +61,7 @@ def close_seams(
 ) -> None:
     """Solve for the mask pixels that have a colour, in place.
 
-    pixels float32 (T, H, W, 3): sources, known neighbours, and at the mask pixels the target colour as a start.
+    pixels float32 (T, H, W, 3): sources and known neighbours; what is written lies in [0, 1].
     unknown bool (T, H, W), index int32 (T, H, W): the entry of each pixel or -1, weights float32 (N, 2), target
     float32 (N, 3), difference float32 (N,): colour difference of the two directions.
     """
@@ -70,7 +70,7 @@ def close_seams(
     equations = _Equations(target * screening[:, None], screening.copy(), np.zeros((len(mask_pixels), 4), bool))
     sources = _Sources(pixels, unknown, candidates.frame, candidates.position, candidates.colour, weights)
     run_in_ranges(_guide, len(index), arrays, index, sources, np.empty((len(index), 2, 3), np.float32), equations)
-    run_in_ranges(_solve, len(index), pixels, arrays, has_any(weights), equations, _relaxation(screening))
+    run_in_ranges(_solve, len(index), pixels, arrays, has_any(weights), target, equations, _relaxation(screening))
 
 
 def _screening(weights: np.ndarray, difference: np.ndarray) -> np.ndarray:
@@ -171,13 +171,17 @@ def _guide(start, stop, mask_pixels, index, sources, scratch, equations):  # typ
 
 
 @kernel
-def _solve(start, stop, pixels, mask_pixels, found, equations, relaxation):  # type: ignore[no-untyped-def]
+def _solve(start, stop, pixels, mask_pixels, found, target, equations, relaxation):  # type: ignore[no-untyped-def]
     """Relax frame by frame, until the largest change is small."""
     offsets, ys, xs = mask_pixels
     right, inverse, joined = equations
     for t in range(start, stop):
         picture = pixels[t]
         first, last = offsets[t], offsets[t + 1]
+        for k in range(first, last):
+            if found[k]:
+                for c in range(3):
+                    picture[ys[k], xs[k], c] = target[k, c]
         for sweep in range(SWEEPS):
             largest = np.float32(0)
             fading = np.float32(1 - (sweep / SWEEPS) ** 4)  # over-relaxation to the end would leave ripples
@@ -202,3 +206,7 @@ def _solve(start, stop, pixels, mask_pixels, found, equations, relaxation):  # t
                 largest = max(largest, abs(red), abs(green), abs(blue))
             if largest < MAX_LAST_CHANGE:
                 break
+        for k in range(first, last):
+            if found[k]:
+                for c in range(3):
+                    picture[ys[k], xs[k], c] = min(max(picture[ys[k], xs[k], c], np.float32(0)), np.float32(1))

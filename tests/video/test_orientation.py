@@ -31,7 +31,8 @@ def write_clip(path: Path, matrix: tuple[int, ...], count: int = 3) -> None:
         stream.pix_fmt = "yuv420p"
         stream.set_display_matrix(matrix)
         for t in range(count):
-            grey = np.roll(scene(64, 96)[..., 0], 2 * t, 1)
+            noise = np.random.default_rng(t).integers(0, 32, (64, 96), np.uint8)  # which no inpainting gives back
+            grey = np.roll(scene(64, 96)[..., 0], 2 * t, 1) // 2 + noise
             chroma = np.full((32, 48), 128, np.uint8)
             container.mux(stream.encode(frame_of([grey, chroma, chroma], pixel_format("yuv420p"), "yuv420p")))
         container.mux(stream.encode(None))

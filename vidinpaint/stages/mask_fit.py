@@ -22,6 +22,7 @@ from vidinpaint.masks.missing import MissingMasks, missing_ranges
 from vidinpaint.masks.specs import MaskSpec
 from vidinpaint.masks.unsteady import SteadyMasks, is_unsteady
 from vidinpaint.planning.timeline import Timeline
+from vidinpaint.propagation.motion_choice import follows_object
 from vidinpaint.video.mask_video import ClipFrames
 from vidinpaint.video.pixels.colour import rgb_from_planes
 from vidinpaint.video.readers import Reader
@@ -98,9 +99,9 @@ def _chosen(masks: Masks, frames: Sequence[int]) -> list[int]:
 
 
 def _move(masks: Masks) -> bool:
-    """Whether the masks change from frame to frame, as those of an object do; text and logos stay in place."""
+    """Whether the masks follow an object in most of some pairs of frames."""
     pairs = [masks.read(frame, frame + 2) for frame in _chosen(masks, range(len(masks) - 1))]
-    return 2 * sum(bool((one != other).any()) for one, other in pairs) > len(pairs)
+    return 2 * sum(map(follows_object, pairs)) > len(pairs)
 
 
 def _fringe(reader: Reader, timeline: Timeline, masks: Masks) -> int:

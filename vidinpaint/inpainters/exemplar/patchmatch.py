@@ -52,7 +52,7 @@ log = logging.getLogger(__name__)
 
 TRUST = 0.5  # factor of the weight of guessed pixels in comparisons per pixel of depth
 SPREAD = 8.0  # of the votes, in units of the 75th percentile of the distances; with less, plain patches outvote edges
-HOLD = 0.05  # weight of voted colours relative to voted differences; with less, an edge that is lost becomes fog
+SCREEN = 0.05  # see `relax`; with less, an edge that is lost becomes fog
 LAST_SPREAD = 0.02  # of the last votes, for a sharp result
 ROUGHNESS_DECAY = 0.5  # factor of the roughness per coarser size
 EXTRA_ROUNDS = 4  # per coarser size
@@ -155,7 +155,7 @@ def _guess(guide: np.ndarray, layer: Layer, depth: int) -> np.ndarray:
     """
     guess = push_pull(layer.image, ~layer.mask)
     guess[layer.mask, :3] = cv2.resize(guide, layer.shape[::-1], interpolation=cv2.INTER_AREA)[layer.mask]
-    edges = with_texture(guess[..., :3], np.zeros_like(layer.mask))[..., 3] * _channel_weights(depth)[3] / 2**depth
+    edges = with_texture(guess[..., :3], np.zeros_like(layer.mask))[..., 3] * (ROUGHNESS_DECAY / 2) ** depth
     guess[layer.mask, 3] = np.maximum(guess[..., 3], edges)[layer.mask]
     return guess
 
@@ -171,7 +171,7 @@ def _inpainted(
     """The guess after a vote. Roughness is set as voted: unlike light, it does not continue across an edge."""
     scale = max(1.0, float(np.percentile(distances, 75)))  # at least one squared grey level
     votes = vote(search, guess, layer.mask, matches, distances, spread * scale)
-    result = relax(guess, layer.mask, votes, HOLD)
+    result = relax(guess, layer.mask, votes, SCREEN)
     result[layer.mask, 3] = votes.value[layer.mask, 3]
     return result
 

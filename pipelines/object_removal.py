@@ -5,6 +5,7 @@ from vidinpaint.stages.decode import Decode
 from vidinpaint.stages.detect import Detect
 from vidinpaint.stages.exposure import CompensateExposure, MatchExposure
 from vidinpaint.stages.finish import Finish
+from vidinpaint.stages.flicker import ReduceFlicker
 from vidinpaint.stages.flow import EstimateFlow
 from vidinpaint.stages.inpaint import Inpaint
 from vidinpaint.stages.mask import OpenMasks, ReadMask
@@ -38,6 +39,7 @@ graph = Graph(
     propagated=Propagate(),
     completed=Inpaint(),
     background=WeighThinParts(),
+    steady=ReduceFlicker(),
     inpainted=ShowThingsBehind(),
     finished=Finish(),
     **CHECK_AND_WRITE,

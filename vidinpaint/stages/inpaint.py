@@ -5,12 +5,15 @@ from typing import ClassVar
 
 import numpy as np
 
+from vidinpaint.checking.moving_texture import is_moving_texture
+from vidinpaint.checking.verdict import MOSTLY
 from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.core.clip import Clip
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import setting
 from vidinpaint.core.window import Box, Plan, Window
+from vidinpaint.flow.dis import Dis
 from vidinpaint.inpainters.interface import VideoInpainter, inpaint_frames
 from vidinpaint.masks.fit import MaskFit
 from vidinpaint.numerics.laplace import smooth_interpolation
@@ -18,12 +21,20 @@ from vidinpaint.propagation.synthesise import InpaintImage, synthesise_remaining
 from vidinpaint.propagation.thin_parts import come_and_go
 from vidinpaint.reference_frames.alignment import ShotFrame
 from vidinpaint.reference_frames.reference_set import ReferenceSet
-from vidinpaint.stages.uses_inpainters import UsesInpainters, build_inpainter, detail_setting, image_synthesis
+from vidinpaint.stages.uses_inpainters import (
+    UsesInpainters,
+    build_inpainter,
+    curation_setting,
+    detail_setting,
+    image_synthesis,
+)
 from vidinpaint.video.pixels.colour import rgb_from_planes
 
 MIN_UNFILLED, MIN_UNFILLED_THIN = 0.04, 0.15
 """Share of the inpainted pixels, and the same of letters and other thin masks, below which reference frames are not
 worth their cost."""
+PATCHES, MOVING_PATCHES = "patchmatch", "video_patchmatch"
+MAX_MOVING = 1_000_000  # pixels of all frames of a crop whose motion is synthesised; a core takes two minutes
 
 
 @dataclass(frozen=True)
@@ -34,8 +45,12 @@ class Inpaint(UsesInpainters):
     and goes, the frames beside it have shown what can be found, and the few pixels left are interpolated smoothly.
     """
 
-    method: str = setting("patchmatch", "Inpainter for the key frames; one for videos gets all frames at once.")
+    method: str = setting(PATCHES, "Inpainter for the key frames; one for videos gets all frames at once.")
+    curation: bool = curation_setting()
     detail: float = detail_setting()
+    moving_textures: bool = setting(
+        True, f"Whether {MOVING_PATCHES} takes over from {PATCHES} where water or leaves move around the mask."
+    )
     remainder_method: str = setting("harmonic", "Inpainter for the few pixels that remain, frame by frame.")
     name: ClassVar[str] = "inpaint"
     phase: ClassVar[Phase] = "compute"
@@ -70,7 +85,7 @@ class Inpaint(UsesInpainters):
         inpainted = np.count_nonzero(propagated.source != Source.ORIGINAL)
         many = np.count_nonzero(unknown) > (MIN_UNFILLED_THIN if is_thin else MIN_UNFILLED) * inpainted
         owned = clip.cut(window.start, window.stop)
-        synthesise = image_synthesis(self.method, self.options, self.detail)
+        synthesise = image_synthesis(self.method, self.options, self.detail, self.curation)
         if many and mask_fit.follows and _has_shot_alone(window, plan):
             reference_frames.leave_to_window(dict(enumerate(mask, window.read_start)))
             synthesise = reference_frames.synthesise
@@ -84,7 +99,19 @@ class Inpaint(UsesInpainters):
         for key, key_source in key_frames.sources.items():
             source[(origin == key) & propagated.unfilled] = _prevailing(key_source)
             source[key] = np.where(key_source == Source.ORIGINAL, source[key], key_source)
-        return Canvas(pixels, source, mismatch)
+        return Canvas(self._with_motion(pixels, source), source, mismatch)
+
+    def _with_motion(self, pixels: np.ndarray, source: np.ndarray) -> np.ndarray:
+        """The pixels; if most were synthesised amid a moving texture, these are synthesised again, in motion."""
+        if self.method != PATCHES or not self.moving_textures:
+            return pixels
+        inpainted, synthesised = source != Source.ORIGINAL, source == Source.SYNTHESISED
+        worthwhile = MOSTLY * np.count_nonzero(inpainted) < np.count_nonzero(synthesised) <= MAX_MOVING
+        if not (worthwhile and is_moving_texture(pixels, inpainted, Dis().between)):
+            return pixels
+        inpainter = build_inpainter(MOVING_PATCHES, self.options)
+        assert isinstance(inpainter, VideoInpainter)
+        return inpaint_frames(inpainter, pixels, synthesised)
 
 
 class _KeyFrames:

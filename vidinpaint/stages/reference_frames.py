@@ -22,7 +22,13 @@ from vidinpaint.reference_frames.clean_plates import noise_of, parse_plates, pla
 from vidinpaint.reference_frames.frame_selection import select_frames
 from vidinpaint.reference_frames.passing_things import passing_in
 from vidinpaint.reference_frames.reference_set import ReferenceSet
-from vidinpaint.stages.uses_inpainters import UsesInpainters, detail_setting, image_synthesis, inpainter_classes
+from vidinpaint.stages.uses_inpainters import (
+    UsesInpainters,
+    curation_setting,
+    detail_setting,
+    image_synthesis,
+    inpainter_classes,
+)
 from vidinpaint.video.pixels.colour import rgb_from_planes
 from vidinpaint.video.readers import Reader
 
@@ -43,6 +49,7 @@ class CompleteReferenceFrames(UsesInpainters):
 
     count: int = setting(16, "Maximum number of reference frames per shot.", low=1, high=64, unit="frames")
     method: str = setting("patchmatch", "Inpainter, for images, of what no reference frame shows.")
+    curation: bool = curation_setting()
     detail: float = detail_setting()
     clean_plates: str = setting(
         "", "Pictures of the place without what is removed, a path a line; with @TIME for one shot only."
@@ -78,8 +85,8 @@ class CompleteReferenceFrames(UsesInpainters):
         return ReferenceSet(read, self._synthesis(mask_fit.follows))
 
     def _synthesis(self, outlined: bool) -> InpaintImage:
-        """What no reference frame shows; outlined: whether the masks outline objects, behind which all detail stays."""
-        return image_synthesis(self.method, self.options, 1.0 if outlined else self.detail)
+        """What no reference frame shows; outlined: whether the masks outline objects: patches stay as they are."""
+        return image_synthesis(self.method, self.options, self.detail, self.curation and not outlined)
 
     def _plate_frames(self, reader: Reader, plan: Plan, shot: int, frame: ShotFrame) -> list[ShotFrame]:
         """The clean plates of a shot, numbered like frames before it; frame: any one of the shot."""

@@ -1,9 +1,4 @@
-"""What stages with inpainters share: an inpainter by its name, its detail reduced towards smoothly continued lines.
-
-What an inpainter synthesises is plausible, but it is not what was there: its detail is right only by chance, and has
-twice the error of no detail at all. Keeping a fraction of it, `detail`, looks the same and has less error (0.7 gained
-0.4 to 1.2 dB on closed masks in the development clips). Lines keep their contrast, since both parts have them.
-"""
+"""What stages with inpainters share: an inpainter by its name, and what is done with its result."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -14,6 +9,8 @@ import numpy as np
 from vidinpaint.core.errors import SettingError
 from vidinpaint.core.registry import build, load, names
 from vidinpaint.core.settings import Settings, setting
+from vidinpaint.inpainters.curation import curated
+from vidinpaint.inpainters.exemplar.patchmatch import PatchMatch
 from vidinpaint.inpainters.interface import ImageInpainter, VideoInpainter, inpaint_array
 from vidinpaint.inpainters.pde.coherence import Coherence
 from vidinpaint.inpainters.pde.harmonic import Harmonic
@@ -40,7 +37,12 @@ class UsesInpainters(Settings):
 
 def detail_setting() -> Any:
     """The setting of every stage that reduces the detail of an inpainter."""
-    return setting(0.8, "Fraction of the method's detail that is kept: 1 keeps all, 0 is smooth.", low=0, high=1)
+    return setting(1.0, "Fraction of the method's detail that is kept: 1 keeps all, 0 is smooth.", low=0, high=1)
+
+
+def curation_setting() -> Any:
+    """The setting of every stage that curates patches."""
+    return setting(True, "Whether a small network weighs the result of patchmatch against lines, region by region.")
 
 
 def inpainter_classes(kind: type = object) -> dict[str, type]:
@@ -55,10 +57,11 @@ def build_inpainter(name: str, options: Options) -> ImageInpainter | VideoInpain
     return built
 
 
-def image_synthesis(name: str, options: Options, detail: float) -> InpaintImage:
+def image_synthesis(name: str, options: Options, detail: float, curation: bool = False) -> InpaintImage:
     """A function that inpaints one image: (float32 (H, W, 3), mask bool (H, W)) -> float32 (H, W, 3).
 
-    detail   0 to 1: fraction of the difference from a smooth continuation of the lines that is kept
+    detail    0 to 1: fraction of the difference from a smooth continuation of the lines that is kept
+    curation  whether patches are `curated`; the results of other methods never are. Default: False
     Raises SettingError for an unknown inpainter, and for one that inpaints only whole videos.
     """
     inpainter = build_inpainter(name, options)
@@ -67,6 +70,8 @@ def image_synthesis(name: str, options: Options, detail: float) -> InpaintImage:
 
     def synthesise(image: np.ndarray, mask: np.ndarray) -> np.ndarray:
         result = inpaint_array(inpainter, image, mask)
+        if curation and type(inpainter) is PatchMatch:
+            result = curated(result, mask)
         if detail == 1 or isinstance(inpainter, Harmonic):
             return result
         smooth = inpaint_array(Coherence(), image, mask)

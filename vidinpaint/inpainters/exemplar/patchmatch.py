@@ -24,6 +24,7 @@ import logging
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
+from typing import ClassVar
 
 import cv2
 import numba
@@ -31,6 +32,7 @@ import numpy as np
 
 from vidinpaint.core.progress import report_progress
 from vidinpaint.core.settings import setting
+from vidinpaint.inpainters.curation import CURATION
 from vidinpaint.inpainters.exemplar.line_guide import along_lines
 from vidinpaint.inpainters.exemplar.matching import (
     MAX_RADIUS,
@@ -47,6 +49,7 @@ from vidinpaint.inpainters.interface import ImageInpainter
 from vidinpaint.inpainters.pde.harmonic import Harmonic
 from vidinpaint.inpainters.scales import Layer, enlarged
 from vidinpaint.numerics.laplace import push_pull
+from vidinpaint.weights.catalogue import Learned, Weights
 
 log = logging.getLogger(__name__)
 
@@ -63,7 +66,7 @@ MIN_PARALLEL = 8192  # patches; with fewer, threads wait for each other longer t
 
 
 @dataclass(frozen=True)
-class PatchMatch(ImageInpainter):
+class PatchMatch(ImageInpainter, Learned):
     """PatchMatch completion: patches of the same image, for large and textured masks."""
 
     lines: bool = setting(True, "Whether lines and edges are continued first, and lead the patches.")
@@ -72,6 +75,8 @@ class PatchMatch(ImageInpainter):
     coarsest_rounds: int = setting(6, "Rounds of matching and voting at the coarsest size.", low=1, high=1000)
     scans: int = setting(2, "Scans of matching per round.", low=1, high=100)
     seed: int = setting(0, "Seed of the random search.", low=0, high=1_000_000)
+
+    known_weights: ClassVar[tuple[Weights, ...]] = (CURATION,)  # see `curated`
 
     def margin(self, height: int, width: int) -> int:
         return 64 + max(height, width)

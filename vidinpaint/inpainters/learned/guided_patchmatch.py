@@ -8,6 +8,7 @@ Zhang 2022, Inpainting at Modern Camera Resolution by Guided PatchMatch with Aut
 """
 
 from dataclasses import dataclass
+from typing import ClassVar
 
 import numpy as np
 
@@ -15,6 +16,7 @@ from vidinpaint.core.settings import setting
 from vidinpaint.inpainters.exemplar.patchmatch import PatchMatch
 from vidinpaint.inpainters.learned.structure import Structure
 from vidinpaint.numerics.resampling import shrunk
+from vidinpaint.weights.catalogue import Weights
 
 
 @dataclass(frozen=True)
@@ -24,6 +26,8 @@ class GuidedPatchMatch(PatchMatch):
     guide_size: int = setting(128, "Longest side at which the network guides.", low=32, high=512, unit="pixels")
     weights: str = setting("", "Weights of `structure`: a name that `vidinpaint models` lists, or a file.")
     device: str = setting("auto", "Device of the network: auto, cpu, cuda, cuda:1 ...")
+
+    known_weights: ClassVar[tuple[Weights, ...]] = ()  # those of `structure`; it is not curated
 
     def unavailable_reason(self) -> str:
         """See `ImageInpainter`."""

@@ -1,0 +1,48 @@
+"""`curated`: of patches, continued lines and a smooth surface, each region gets what is likely to be right there.
+
+Patches have texture, but put structure where there is none, and break lines. Lines join up, but have no texture. A
+small network looks at all three and at the picture around them, and weighs them for every block of 8 pixels; it paints
+nothing itself. It was trained on masks imposed on photos (`benchmarks/train_curation.py`). Source: Zhang et al. 2022,
+Inpainting at Modern Camera Resolution by Guided PatchMatch with Auto-Curation, section 3, which chooses whole pictures.
+"""
+
+import numpy as np
+
+from vidinpaint.inpainters.interface import inpaint_array
+from vidinpaint.inpainters.pde.coherence import Coherence
+from vidinpaint.numerics.laplace import smooth_interpolation
+from vidinpaint.numerics.morphology import bounding_box, distance_outside
+from vidinpaint.numerics.threads import one_opencv_thread
+from vidinpaint.weights.catalogue import Weights
+from vidinpaint.weights.tiled_network import TiledNetwork
+
+CURATION = Weights(
+    "curation", "curation", "curation.onnx", "our small network: weighs patches against lines", bundled=True
+)
+CHANNELS = 10
+MARGIN = 24  # pixels around the mask that the network sees
+MAX_DEPTH = 56  # pixels; it has seen no deeper masks
+
+
+def curated(inpainted: np.ndarray, mask: np.ndarray) -> np.ndarray:
+    """A better copy of a picture, float32 (H, W, 3) RGB in [0, 1], whose mask, bool (H, W), `patchmatch` inpainted.
+
+    Raises WeightsError if the network's file is damaged.
+    """
+    result, box = inpainted.copy(), bounding_box(mask)
+    if box:
+        region = box.expanded(MARGIN, MARGIN, *mask.shape[::-1]).slices
+        inside = np.ascontiguousarray(mask[region])
+        seen = candidates(np.ascontiguousarray(inpainted[region]), inside)
+        with one_opencv_thread():
+            weighed = TiledNetwork(CURATION, "our network for curation", CHANNELS, 3)(seen)
+        result[region][inside] = np.clip(weighed[inside], 0, 1)
+    return result
+
+
+def candidates(inpainted: np.ndarray, mask: np.ndarray) -> np.ndarray:
+    """float32 (H, W, CHANNELS): the picture, the same with lines and smooth, and the logarithm of 1 + mask's depth."""
+    lines = inpaint_array(Coherence(), inpainted, mask)
+    smooth = smooth_interpolation(inpainted[None], mask[None])[0]
+    depth = np.minimum(distance_outside(mask), MAX_DEPTH)
+    return np.dstack([inpainted, lines, smooth, np.log1p(depth)]).astype(np.float32)

@@ -1,0 +1,77 @@
+"""`reduce_flicker`: inpainted pixels are drawn towards what the frames before and after show in their place.
+
+Every frame finds its sources by itself. Where the flow is poor, consecutive frames find different ones, and the result
+jumps between them. Only changes clearly larger than those around the mask are spread over time, so that what is steady
+stays sharp, and keeps its grain. Source: Bonneel et al. 2015, Blind Video Temporal Consistency, section 3.
+"""
+
+import cv2
+import numpy as np
+
+from vidinpaint.core.flow_pair import FlowPair
+from vidinpaint.numerics.channels import channel_mean
+from vidinpaint.numerics.kernels import kernel
+from vidinpaint.numerics.morphology import bounding_box, dilate
+from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.warping import bilinear_vector, on_grid, sample_colour
+
+ROUNDS = 3  # each reaches one frame farther
+AROUND = 5  # pixels around a mask whose change is the usual one
+AVERAGED = (5, 5)  # pixels that flicker together
+MIN_FLICKER, MIN_RATIO = 1.5 / 255, 2.0  # of a correction: its size, and its square relative to the usual one
+MIN_SHARE = 0.01  # of the inpainted pixels of a frame, which must flicker for it to be corrected
+
+
+def reduce_flicker(pixels: np.ndarray, inpainted: np.ndarray, flow: FlowPair) -> None:
+    """Change the inpainted pixels, bool (T, H, W), of pixels float32 (T, H, W, 3) in [0, 1], in place.
+
+    The first and the last frame stay, and so do frames that repeat one beside them.
+    """
+    frames = [t for t in range(1, len(pixels) - 1) if inpainted[t].any() and not flow.static[t - 1 : t + 1].any()]
+    for _ in range(ROUNDS):
+        corrections = in_threads(lambda t: _correction(pixels, inpainted[t], flow, t), frames)
+        found = {t: correction for t, correction in zip(frames, corrections) if correction}
+        for t, (where, colours) in found.items():
+            pixels[t][where] = colours
+        frames = list(found)
+
+
+def _correction(
+    pixels: np.ndarray, mask: np.ndarray, flow: FlowPair, t: int
+) -> tuple[tuple[np.ndarray, np.ndarray], np.ndarray] | None:
+    """Rows and columns of the pixels that flicker in frame t, and their new colours (N, 3); None if hardly any do."""
+    box, nothing = bounding_box(mask), np.zeros_like(mask)
+    assert box  # its caller has chosen such frames
+    box = box.expanded(AROUND, AROUND, *mask.shape[::-1])
+    mask = mask[box.slices]
+    compared, change = dilate(mask, AROUND, "square"), np.zeros((*mask.shape, 3), np.float32)
+    colour = np.empty(3, np.float32)
+    for other, motion in ((t - 1, flow.backward[t - 1]), (t + 1, flow.forward[t])):
+        _add_difference(pixels[t], pixels[other], nothing, motion, flow.step, box.y, box.x, compared, colour, change)
+    change /= 3  # to the mean of the three frames
+    size = cv2.blur(channel_mean(change * change), AVERAGED)
+    usual = 0.0 if mask.all() else float(np.median(size[compared & ~mask]))
+    least = np.float32(max(MIN_FLICKER**2, MIN_RATIO * usual))
+    y, x = np.nonzero(mask & (size > least))
+    if len(y) < MIN_SHARE * np.count_nonzero(mask):
+        return None
+    share = 1 - least / size[y, x]
+    where = y + box.y, x + box.x
+    return where, np.clip(pixels[t][where] + share[:, None] * change[y, x], 0, 1)
+
+
+@kernel
+def _add_difference(frame, other, hidden, motion, step, top, left, compared, colour, change):  # type: ignore[no-untyped-def]
+    """Add to change (h, w, 3), a box of the frame, how the other frame differs; colour (3,) is room to work in."""
+    H, W = hidden.shape
+    rows, columns, _ = motion.shape
+    for j in range(compared.shape[0]):
+        for i in range(compared.shape[1]):
+            if not compared[j, i]:
+                continue
+            x, y = np.float32(left + i), np.float32(top + j)
+            dx, dy = bilinear_vector(motion, on_grid(x, columns, step), on_grid(y, rows, step))
+            if 0 <= x + dx <= W - 1 and 0 <= y + dy <= H - 1:
+                sample_colour(other, hidden, x + dx, y + dy, colour)
+                for c in range(3):
+                    change[j, i, c] += colour[c] - frame[top + j, left + i, c]

@@ -1,0 +1,36 @@
+"""ReduceFlicker: evens out what the inpainted pixels do from one frame to the next."""
+
+from dataclasses import dataclass, replace
+from typing import ClassVar
+
+from vidinpaint.checking.moving_texture import is_moving_texture
+from vidinpaint.core.canvas import Canvas, Source
+from vidinpaint.core.flow_pair import FlowPair
+from vidinpaint.core.graph import Phase
+from vidinpaint.core.settings import Settings, setting
+from vidinpaint.core.window import Window
+from vidinpaint.flow.dis import Dis
+from vidinpaint.propagation.flicker import reduce_flicker
+from vidinpaint.propagation.thin_parts import come_and_go
+
+
+@dataclass(frozen=True)
+class ReduceFlicker(Settings):
+    """Spreads sudden changes under the mask over a few frames, along the flow.
+
+    Not under text that comes and goes, and not amid water or leaves, which are meant to change.
+    """
+
+    on: bool = setting(True, "Whether inpainted pixels that jump from frame to frame are evened out.")
+    name: ClassVar[str] = "flicker"
+    phase: ClassVar[Phase] = "compute"
+
+    def __call__(self, at_rest: Canvas, flow: FlowPair, window: Window, background: Canvas) -> Canvas:
+        if not self.on or flow.static.all() or come_and_go(at_rest.source != Source.ORIGINAL):
+            return background
+        inpainted = at_rest.unfilled[window.owned]
+        if is_moving_texture(background.pixels, inpainted, Dis().between):
+            return background
+        pixels = background.pixels.copy()
+        reduce_flicker(pixels, inpainted, flow.cut(window.owned))
+        return replace(background, pixels=pixels)

@@ -1,8 +1,8 @@
 """Trains the small network that weighs the candidates of a synthesis, and writes it in ONNX format.
 
     pip install onnx
-    python benchmarks/curation_examples.py build/candidates --count 1600
-    python benchmarks/curation_examples.py build/held_out --count 160 --held-out
+    python benchmarks/curation_examples.py build/candidates --count 1264
+    python benchmarks/curation_examples.py build/held_out --count 96 --held-out
     python benchmarks/train_curation.py build/candidates build/held_out [--result build/curation.onnx]
 
 Every 1000 steps it prints PSNR, deep feature distance and the error of contrast in the masks of the held-out examples.

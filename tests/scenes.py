@@ -37,3 +37,10 @@ def box_masks(frames: int, height: int, width: int, box: tuple[int, int, int, in
 def psnr(result: np.ndarray, truth: np.ndarray, where: np.ndarray) -> float:
     """dB over the pixels where."""
     return float(-10 * np.log10(np.mean((result[where] - truth[where]) ** 2)))
+
+
+def spray(frames: int, height: int, width: int) -> np.ndarray:
+    """float32 (T, H, W, 3): fine detail that fades into other detail within some frames, as in a fountain."""
+    noise = np.random.default_rng(0).standard_normal((frames + 2, height, width), np.float32)
+    detail = np.stack([cv2.GaussianBlur(noise[t : t + 3].sum(0), (0, 0), 1) for t in range(frames)])
+    return np.repeat(np.clip(0.5 + 0.12 * detail / detail.std(), 0, 1)[..., None], 3, 3)

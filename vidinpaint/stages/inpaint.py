@@ -73,7 +73,7 @@ class Inpaint(UsesInpainters):
         reference_frames: ReferenceSet,
     ) -> Canvas:
         if not propagated.unfilled.any():
-            return propagated
+            return self._with_motion(propagated, propagated)
         inpainter = build_inpainter(self.method, self.options)
         if isinstance(inpainter, VideoInpainter):
             return propagated.synthesised(inpaint_frames(inpainter, propagated.pixels, propagated.unfilled))
@@ -99,19 +99,26 @@ class Inpaint(UsesInpainters):
         for key, key_source in key_frames.sources.items():
             source[(origin == key) & propagated.unfilled] = _prevailing(key_source)
             source[key] = np.where(key_source == Source.ORIGINAL, source[key], key_source)
-        return Canvas(self._with_motion(pixels, source), source, mismatch)
+        return self._with_motion(propagated, Canvas(pixels, source, mismatch))
 
-    def _with_motion(self, pixels: np.ndarray, source: np.ndarray) -> np.ndarray:
-        """The pixels; if most were synthesised amid a moving texture, these are synthesised again, in motion."""
-        if self.method != PATCHES or not self.moving_textures:
-            return pixels
-        inpainted, synthesised = source != Source.ORIGINAL, source == Source.SYNTHESISED
-        worthwhile = MOSTLY * np.count_nonzero(inpainted) < np.count_nonzero(synthesised) <= MAX_MOVING
-        if not (worthwhile and is_moving_texture(pixels, inpainted, Dis().between)):
-            return pixels
+    def _with_motion(self, propagated: Canvas, completed: Canvas) -> Canvas:
+        """The completed canvas; amid a moving texture, a mask that stays is synthesised again, in motion.
+
+        Flow leads nowhere there, so that only what reference frames show is kept. Thin masks need no motion.
+        """
+        inpainted = completed.source != Source.ORIGINAL
+        if self.method != PATCHES or not self.moving_textures or (inpainted != inpainted[0]).any():
+            return completed
+        again = inpainted & ~(propagated.unfilled & (completed.source == Source.PROPAGATED))
+        if completed.mismatch is not None:
+            again &= np.isnan(completed.mismatch)
+        worthwhile = MOSTLY * np.count_nonzero(inpainted) < np.count_nonzero(again) <= MAX_MOVING
+        if not (worthwhile and is_moving_texture(completed.pixels, inpainted, Dis().between)):
+            return completed
         inpainter = build_inpainter(MOVING_PATCHES, self.options)
         assert isinstance(inpainter, VideoInpainter)
-        return inpaint_frames(inpainter, pixels, synthesised)
+        source = np.where(again, np.uint8(Source.SYNTHESISED), completed.source)
+        return replace(completed, pixels=inpaint_frames(inpainter, completed.pixels, again), source=source)
 
 
 class _KeyFrames:

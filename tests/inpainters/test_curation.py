@@ -1,0 +1,40 @@
+"""Curation keeps texture that fits, takes lines where patches have lost them, and leaves known pixels alone."""
+
+import numpy as np
+
+from tests.scenes import psnr, texture
+from vidinpaint.inpainters.curation import curated
+from vidinpaint.stages.uses_inpainters import image_synthesis
+
+H, W = 90, 101
+MASK = np.zeros((H, W), bool)
+MASK[30:62, 36:66] = True
+
+
+def test_an_edge_that_patches_have_lost_comes_back_in_part() -> None:
+    truth = np.full((H, W, 3), 0.2, np.float32)
+    truth[46:] = 0.8
+    lost = np.where(MASK[..., None], np.float32(0.2), truth)
+    result = curated(lost, MASK)
+    assert psnr(result, truth, MASK) > psnr(lost, truth, MASK) + 1
+    assert np.array_equal(result[~MASK], truth[~MASK])
+
+
+def test_texture_that_fits_keeps_its_contrast() -> None:
+    truth = texture(H, W)
+    kept, whole = (np.diff(picture, axis=1)[MASK[:, 1:]].std() for picture in (curated(truth, MASK), truth))
+    assert 0.8 < kept / whole < 1.2
+
+
+def test_masks_at_the_border_and_empty_ones() -> None:
+    picture, corner = np.full((5, 7, 3), 0.4, np.float32), np.zeros((5, 7), bool)
+    assert np.array_equal(curated(picture, corner), picture)
+    corner[:2, :3] = True
+    assert np.abs(curated(picture, corner) - picture).max() < 0.01
+
+
+def test_only_patches_are_curated() -> None:
+    picture = texture(H, W)
+    for method, changed in (("patchmatch", True), ("telea", False)):
+        plain, weighed = (image_synthesis(method, {}, 1.0, curation)(picture, MASK) for curation in (False, True))
+        assert (plain != weighed).any() == changed

@@ -109,7 +109,8 @@ def inpaint(
     rate             frames per second of a folder or an array, 0.001 to 1000. Default: 25
     runner           "threads" or "serial"; for video files also "processes" and "ray". The pixels are the same.
                      Default: "threads"
-    workers          number of processes or Ray workers, 0 to 100000. Default: 0, one per core
+    workers          number of processes or Ray workers, 0 to 100000. Default: 0, one per core, which is
+                     also the most for processes
     address          address of Ray: "local", "auto", HOST:PORT or ray://HOST:PORT. Default: "", which is "auto" if
                      RAY_ADDRESS is set, else "local"
     gpus_per_worker  GPUs per Ray worker, for stages that need one: above 0 and at most 64. Default: 1.0

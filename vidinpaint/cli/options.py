@@ -124,7 +124,7 @@ TABLE = {
     ),
     "workers": _option(
         "--workers", type=INTEGER, default=0, metavar="N",
-        help="The number of workers of the runners processes and ray, at most 100000. [default: one per core]",
+        help="The number of workers of the runners processes (at most one per core) and ray. [default: one per core]",
     ),
     "address": _option(
         "--address", default="", metavar="ADDRESS",

@@ -71,6 +71,11 @@ def test_there_are_no_more_workers_than_fit_into_memory(megabytes: float, expect
         assert workers == {"cpu": expected}
 
 
+def test_there_are_no_more_processes_than_cores() -> None:
+    with open_pool(WorkerOptions(workers=2 * machine_cores()), []) as (_, workers):
+        assert workers == {"cpu": machine_cores()}
+
+
 def test_a_stage_without_enough_memory_is_worth_another_attempt(monkeypatch: pytest.MonkeyPatch) -> None:
     def work(worker: Worker, task: Task) -> None:
         with StageWatch().window(Window(0, 0, 0, 8, 0, 8))("flow"):

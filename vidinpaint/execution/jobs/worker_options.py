@@ -27,7 +27,8 @@ class WorkerOptions:
     """Which workers compute the windows. Raises SettingError.
 
     runner           "processes" (of this machine) or "ray"
-    workers          number of workers, 0 to 100000; 0: one per core of the machine or the cluster, as memory allows
+    workers          number of workers, 0 to 100000; 0: one per core of the machine or the cluster, as memory allows.
+                     Of processes there are never more than cores
     address          address of Ray, see `vidinpaint.execution.runners.ray_pool.RayPool`; empty: RAY_ADDRESS if set,
                      else "local"
     gpus_per_worker  GPUs per worker for stages that need one, above 0 and at most 64; all GPUs are used
@@ -70,6 +71,8 @@ def open_pool(
         pool, available = ProcessPool(factory), {"CPU": float(machine_cores()), "memory": float(memory)}
     try:
         workers = {"cpu": options.workers or _affordable(available, jobs)}
+        if options.runner == "processes":  # more would take turns on the cores, and each needs seconds to start
+            workers["cpu"] = min(workers["cpu"], machine_cores())
         if "gpu" in needs:
             workers["gpu"] = int(available.get("GPU", 0) / options.gpus_per_worker)
             if not workers["gpu"]:

@@ -13,6 +13,7 @@ from vidinpaint import inpaint
 from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.core.flow_pair import NOT_FOLLOWED
 from vidinpaint.flow.dis import Dis
+from vidinpaint.masks.fit import MaskFit
 from vidinpaint.networks.raft import Raft as RaftNetwork
 from vidinpaint.stages.flow import EstimateFlow
 from vidinpaint.weights import catalogue
@@ -86,7 +87,7 @@ def test_beside_places_at_rest_motion_is_estimated_around_thin_masks_too() -> No
     """Thin strokes leave no masked block in downscaled frames, and still need the motion around them."""
     frames, source = pan(4, 96, 256, 2.0), np.zeros((4, 96, 256), np.uint8)
     source[:, 80, 20:24], source[:, 10, 10] = Source.UNFILLED, Source.PROPAGATED
-    flow = EstimateFlow(longest=128)(SimpleNamespace(width=256, height=96), Canvas(frames, source))
+    flow = EstimateFlow(longest=128)(SimpleNamespace(width=256, height=96), MaskFit(), Canvas(frames, source))
     assert flow.step == 2
     assert (flow.forward_error[:, 40, 10:12] < NOT_FOLLOWED).all()
     assert (flow.forward_error[:, :, 120:] == NOT_FOLLOWED).all()
@@ -102,6 +103,6 @@ def test_fewer_patches_are_matched_only_around_thin_masks_in_large_frames(
     frames = np.stack([world[:, 4 * t : 4 * t + 192] for t in range(3)])
     source = np.full(frames.shape[:3], Source.ORIGINAL, np.uint8)
     source[:, 40 : 40 + rows, 50:140] = Source.UNFILLED
-    flow = EstimateFlow()(SimpleNamespace(width=height * 16 // 9, height=height), Canvas(frames, source))
+    flow = EstimateFlow()(SimpleNamespace(width=height * 16 // 9, height=height), MaskFit(), Canvas(frames, source))
     assert used == {sparse}
     assert np.median(flow.forward[..., 0]) == pytest.approx(-4, abs=0.2)

@@ -45,13 +45,19 @@ class FlowAround(NamedTuple):
 
 
 def first_flow(
-    method: FlowMethod, frames: np.ndarray, masks: np.ndarray, guess: Guess | None = None, follows: bool = True
+    method: FlowMethod,
+    frames: np.ndarray,
+    masks: np.ndarray,
+    guess: Guess | None = None,
+    follows: bool = True,
+    outlined: bool = True,
 ) -> FirstFlow:
     """Flow around the masks by `method`, completed under them.
 
     frames float32 (T, H, W, 3) in [0, 1], masks bool (T, H, W). Pixels under the masks are never read.
     guess    gives a further hypothesis of the motion under the masks. Default: none
     follows  whether the masks may follow an object: only then is the background's motion alone tried. Default: True
+    outlined whether they are known to outline one, so that slow motion beside them is another's. Default: True
     """
     around = flow_around(method, frames, masks)
     forward, backward, still = around
@@ -60,7 +66,7 @@ def first_flow(
     alone, reaching = None, np.inf
     if follows:
         background = _planes(around, masks)
-        reaching = reaching_out(forward[~still], background[0][~still], masks[:-1][~still])
+        reaching = reaching_out(forward[~still], background[0][~still], masks[:-1][~still], outlined)
         if reaching < MOST_REACHING:
             passing = passing_things(forward, backward, background, masks, still)
             alone = replace(_alone(around, background, masks | passing), passing=passing)

@@ -13,20 +13,21 @@ from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import in_threads
 
 MIN_MOTION, MIN_SHARE = 0.5, 0.1  # pixels, and share of the plane's motion, by which something moves by itself
+SLOW = 0.3  # pixels; the same beside masks that may cover a part of anything, such as of a thing held in a hand
 GRAIN = np.ones((3, 3), np.uint8)  # what is smaller is an error of the flow
 
 
-def reaching_out(flow: np.ndarray, background: np.ndarray, masks: np.ndarray) -> float:
+def reaching_out(flow: np.ndarray, background: np.ndarray, masks: np.ndarray, outlined: bool) -> float:
     """Pixels farther than NEAR from a mask that belong to something moving beside it, per masked pixel; the median.
 
     flow, background float32 (P, H, W, 2): the motion of each frame, and that of the background's plane; masks bool
-    (P, H, W).
+    (P, H, W); outlined: whether the masks are known to outline an object.
     """
     if not masks.any():
         return 0
 
     def of_pair(t: int) -> float:
-        least = np.maximum(MIN_MOTION, MIN_SHARE * lengths(background[t]))
+        least = np.maximum(MIN_MOTION if outlined else SLOW, MIN_SHARE * lengths(background[t]))
         return _reaching_out((lengths(flow[t] - background[t]) > least) & ~masks[t], masks[t])
 
     return float(np.median(in_threads(of_pair, np.flatnonzero(masks.any((1, 2))).tolist())))

@@ -22,6 +22,7 @@ from vidinpaint.flow.learned_completion import LearnedCompletion
 from vidinpaint.flow.second_pass import needs_second_pass
 from vidinpaint.inpainters.interface import inpaint_array
 from vidinpaint.inpainters.pde.telea import Telea
+from vidinpaint.masks.fit import MaskFit
 from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.propagation.motion_choice import follows_background, follows_object
 from vidinpaint.propagation.propagate import propagate
@@ -74,7 +75,7 @@ class EstimateFlow(Settings):
             return {RAFT: {"weights": portable(self._build_method(RAFT).path)}}
         return {}
 
-    def __call__(self, clip: Clip, at_rest: Canvas) -> FlowPair:
+    def __call__(self, clip: Clip, mask_fit: MaskFit, at_rest: Canvas) -> FlowPair:
         unknown = at_rest.unfilled
         if not unknown.any():
             return FlowPair.zero(*unknown.shape)  # nobody needs it
@@ -88,19 +89,19 @@ class EstimateFlow(Settings):
         is_text = strokes or come_and_go(unknown)  # what is beside it corrects it more cheaply than a second pass
         passes = self.passes or (1 if is_text else 0)
         if not (at_rest.source == Source.PROPAGATED).any():
-            return self._estimate(method, frames, unknown, follows, passes).scaled(1 << steps)
+            return self._estimate(method, frames, unknown, follows, mask_fit.follows, passes).scaled(1 << steps)
         # the camera rests, and so does what is farther away
         around = _surroundings(at_rest.unfilled, steps, *unknown.shape[1:])
         region = (slice(None), *around.slices)
         near, hidden = np.ascontiguousarray(frames[region]), np.ascontiguousarray(unknown[region])
-        flow = self._estimate(method, near, hidden, follows, passes)
+        flow = self._estimate(method, near, hidden, follows, mask_fit.follows, passes)
         return flow.placed(around, *unknown.shape[1:]).scaled(1 << steps)
 
     def _estimate(
-        self, method: FlowMethod, frames: np.ndarray, mask: np.ndarray, follows: bool, passes: int
+        self, method: FlowMethod, frames: np.ndarray, mask: np.ndarray, follows: bool, outlined: bool, passes: int
     ) -> FlowPair:
-        """follows: whether the mask follows an object; passes: as the setting."""
-        first = first_flow(method, frames, mask, self._initial_guess(), follows)
+        """follows, outlined: see `first_flow`; passes: as the setting."""
+        first = first_flow(method, frames, mask, self._initial_guess(), follows, outlined)
         flow = first.background if follows_background(frames, mask, first) else first.completed
         del first  # large, and no longer needed
         if flow.background:

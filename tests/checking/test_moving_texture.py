@@ -6,16 +6,18 @@ import pytest
 import vidinpaint
 from tests.scenes import box_masks, pan, spray
 from vidinpaint.checking.moving_texture import is_moving_texture
+from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.flow.dis import Dis
 
 T, H, W = 14, 64, 80
 MASKS = box_masks(T, H, W, (30, 22, 20, 20))
+AT_REST = FlowPair.zero(T, H, W)  # so that the frames alone decide
 NOISE = np.random.default_rng(0).standard_normal((T, H, W, 1), np.float32)
 
 
 def test_spray_is_one_unless_the_clip_is_too_short_to_tell() -> None:
-    assert is_moving_texture(spray(T, H, W), MASKS, Dis().between)
-    assert not is_moving_texture(spray(6, H, W), MASKS[:6], Dis().between)
+    assert is_moving_texture(spray(T, H, W), MASKS, AT_REST, Dis().between)
+    assert not is_moving_texture(spray(6, H, W), MASKS[:6], AT_REST, Dis().between)
 
 
 @pytest.mark.parametrize(
@@ -28,7 +30,7 @@ def test_spray_is_one_unless_the_clip_is_too_short_to_tell() -> None:
     ],
 )
 def test_others_are_not(frames: np.ndarray) -> None:
-    assert not is_moving_texture(frames.astype(np.float32), MASKS, Dis().between)
+    assert not is_moving_texture(frames.astype(np.float32), MASKS, AT_REST, Dis().between)
 
 
 def test_under_a_mask_that_stays_spray_moves_as_fast_as_around_it() -> None:

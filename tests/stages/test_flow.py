@@ -76,9 +76,8 @@ def test_the_report_names_the_selected_method_and_why(no_weights: Path, installe
     (no_weights / "clip").mkdir()
     for number, frame in enumerate(frames):
         cv2.imwrite(str(no_weights / "clip" / f"{number}.png"), frame)
-    report = inpaint(
-        no_weights / "clip", "20,20,8,8", no_weights / "out", flow="auto", settings=["flow.raft.iterations=1"]
-    )
+    settings = ["flow.raft.iterations=1", "method.curation=false"]  # its network is gone, too
+    report = inpaint(no_weights / "clip", "20,20,8,8", no_weights / "out", flow="auto", settings=settings)
     assert report.settings["flow"]["method"] == ("raft" if installed else "dis")
     assert sum(note.startswith("flow: RAFT" if installed else "flow: DIS") for note in report.notes) == 1
 

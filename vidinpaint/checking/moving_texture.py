@@ -9,24 +9,32 @@ import cv2
 import numpy as np
 
 from vidinpaint.checking.measures import RING, Motion
+from vidinpaint.core.flow_pair import FlowPair
+from vidinpaint.numerics.channels import lengths
 from vidinpaint.numerics.morphology import bounding_box, dilate
 from vidinpaint.numerics.resampling import warped
 from vidinpaint.numerics.threads import one_opencv_thread
 
 MIN_FRAMES, SAMPLES, LATER = 12, 8, 4  # frames: of a clip, of those that are compared, and up to a later one
 FINE, COARSE, AVERAGED = (3, 3), (15, 15), (9, 9)  # pixels: sizes between which detail lies, and of its means
+MAX_CAMERA = 1.0  # pixels per frame; a camera that moves faster uncovers what is hidden
 MIN_CHANGE = 4.0  # grey levels from frame to frame that motion does not explain; a tree with 2 to 3 gained nothing
 MIN_UNEXPLAINED = 0.8  # their share of the whole change
 MIN_GROWTH = 1.25  # of the change up to the later frame, relative to that up to the next
 MAX_WANDERING = 4.2  # standard deviation of the coarse picture, relative to the unexplained change
 
 
-def is_moving_texture(frames: np.ndarray, masks: np.ndarray, motion: Motion) -> bool:
-    """frames float32 (T, H, W, 3) RGB in [0, 1], masks bool (T, H, W), True = inpainted."""
+def is_moving_texture(frames: np.ndarray, masks: np.ndarray, flow: FlowPair, motion: Motion) -> bool:
+    """frames float32 (T, H, W, 3) RGB in [0, 1], masks bool (T, H, W), True = inpainted; flow: their own, for the camera.
+
+    motion  estimates flow anew: beside masks, that of the window is completed rather than measured
+    """
+    if len(frames) < MIN_FRAMES or np.median(lengths(flow.camera[0])) > MAX_CAMERA:
+        return False
     hidden = np.asarray(masks.any(0))
     ring = dilate(hidden, RING) & ~hidden
     box = bounding_box(ring)
-    if box is None or len(frames) < MIN_FRAMES:
+    if box is None:
         return False
     box = box.expanded(RING, RING, *hidden.shape[::-1])
     ring, chosen = ring[box.slices], np.linspace(0, len(frames) - 1 - LATER, SAMPLES).astype(int)
@@ -35,13 +43,13 @@ def is_moving_texture(frames: np.ndarray, masks: np.ndarray, motion: Motion) -> 
         for ahead in (0, 1, LATER)
     )
     change = _change(now, following, ring)
-    if change < MIN_CHANGE or _change(now, later, ring) < MIN_GROWTH * change:
+    wandering = np.percentile(np.std([cv2.blur(grey, COARSE)[ring] for grey in now], 0), 90)
+    least = max(MIN_CHANGE, MIN_UNEXPLAINED * change, float(wandering) / MAX_WANDERING)
+    if change < least or _change(now, later, ring) < MIN_GROWTH * change:
         return False
     with one_opencv_thread():
         aligned = [warped(other, motion(*map(cv2.convertScaleAbs, (one, other)))) for one, other in zip(now, following)]
-    unexplained = _change(now, aligned, ring)
-    wandering = np.percentile(np.std([cv2.blur(grey, COARSE)[ring] for grey in now], 0), 90)
-    return bool(unexplained >= max(MIN_CHANGE, MIN_UNEXPLAINED * change, wandering / MAX_WANDERING))
+    return _change(now, aligned, ring) >= least
 
 
 def _change(these: list[np.ndarray], those: list[np.ndarray], ring: np.ndarray) -> float:

@@ -29,7 +29,7 @@ class ReduceFlicker(Settings):
         if not self.on or flow.static.all() or come_and_go(at_rest.source != Source.ORIGINAL):
             return background
         inpainted = at_rest.unfilled[window.owned]
-        if is_moving_texture(background.pixels, inpainted, Dis().between):
+        if is_moving_texture(background.pixels, inpainted, flow, Dis().between):
             return background
         pixels = background.pixels.copy()
         reduce_flicker(pixels, inpainted, flow.cut(window.owned))

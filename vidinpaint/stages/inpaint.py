@@ -73,7 +73,7 @@ class Inpaint(UsesInpainters):
         reference_frames: ReferenceSet,
     ) -> Canvas:
         if not propagated.unfilled.any():
-            return self._with_motion(propagated, propagated)
+            return self._with_motion(propagated, propagated, flow)
         inpainter = build_inpainter(self.method, self.options)
         if isinstance(inpainter, VideoInpainter):
             return propagated.synthesised(inpaint_frames(inpainter, propagated.pixels, propagated.unfilled))
@@ -99,9 +99,9 @@ class Inpaint(UsesInpainters):
         for key, key_source in key_frames.sources.items():
             source[(origin == key) & propagated.unfilled] = _prevailing(key_source)
             source[key] = np.where(key_source == Source.ORIGINAL, source[key], key_source)
-        return self._with_motion(propagated, Canvas(pixels, source, mismatch))
+        return self._with_motion(propagated, Canvas(pixels, source, mismatch), flow)
 
-    def _with_motion(self, propagated: Canvas, completed: Canvas) -> Canvas:
+    def _with_motion(self, propagated: Canvas, completed: Canvas, flow: FlowPair) -> Canvas:
         """The completed canvas; amid a moving texture, a mask that stays is synthesised again, in motion.
 
         Flow leads nowhere there, so that only what reference frames show is kept. Thin masks need no motion.
@@ -113,7 +113,7 @@ class Inpaint(UsesInpainters):
         if completed.mismatch is not None:
             again &= np.isnan(completed.mismatch)
         worthwhile = MOSTLY * np.count_nonzero(inpainted) < np.count_nonzero(again) <= MAX_MOVING
-        if not (worthwhile and is_moving_texture(completed.pixels, inpainted, Dis().between)):
+        if not (worthwhile and is_moving_texture(completed.pixels, inpainted, flow, Dis().between)):
             return completed
         inpainter = build_inpainter(MOVING_PATCHES, self.options)
         assert isinstance(inpainter, VideoInpainter)

@@ -12,14 +12,20 @@ unexport PYTHONDONTWRITEBYTECODE
 PROCESSES := $(shell $(PYTHON) -c "import os; print(min(8, os.cpu_count() + 1))")
 PYTEST := $(BIN)/python -m pytest -n $(PROCESSES) --dist loadfile --no-loadscope-reorder
 
-.PHONY: demo test lint compile samples coverage fuzz formats docs check install bench clean
+.PHONY: demo test test-all quick-tests lint compile samples coverage fuzz formats docs check install bench clean
 
 demo: .venv/installed
 	$(BIN)/python sample_videos/demo.py demo
 
 test: .venv/installed
-	$(MAKE) --jobs=2 lint compile
+	$(MAKE) --jobs=2 lint quick-tests
+
+# With the tests that are marked as slow: that networks learn, the notebook, storage behind URLs.
+test-all: lint compile
 	$(PYTEST)
+
+quick-tests: compile
+	$(PYTEST) -m "not slow"
 
 lint: .venv/installed
 	$(BIN)/ruff check .

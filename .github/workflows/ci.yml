@@ -59,7 +59,7 @@ jobs:
         with:
           python-version: "3.12"
       - run: make demo
-      - run: make test
+      - run: make test-all
 
   docs:
     name: Documentation, warnings are errors

@@ -28,6 +28,7 @@ def test_the_notebook_has_no_outputs() -> None:
     assert all(not cell["outputs"] and cell["execution_count"] is None for cell in code_cells())
 
 
+@pytest.mark.slow
 def test_the_notebook_runs(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
     pyplot = pytest.importorskip("matplotlib.pyplot")
     monkeypatch.setattr(pyplot, "show", pyplot.close)

@@ -34,6 +34,7 @@ def done(place: str) -> list[list[str]]:
     return sorted(json.loads(folder.text(name) or "")["pixels"] for name in folder.names())
 
 
+@pytest.mark.slow
 def test_clips_masks_and_results_by_url(tmp_path: Path, bucket: str, capsys: pytest.CaptureFixture[str]) -> None:
     source, local, remote = tmp_path / "in", tmp_path / "out", f"{bucket}/out"
     clips(source, 3)

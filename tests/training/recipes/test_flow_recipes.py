@@ -3,6 +3,7 @@
 from pathlib import Path
 
 import numpy as np
+import pytest
 import torch
 
 from tests.training.drawn import draw_photos
@@ -12,6 +13,7 @@ from vidinpaint.training.trainer import Trainer
 from vidinpaint.training.training_settings import Training
 
 
+@pytest.mark.slow
 def test_raft_learns(tmp_path: Path) -> None:
     photos = draw_photos(tmp_path / "photos", height=200, width=260)
     recipe = Raft(photos, photos, batch_size=2, height=128, width=128, iterations=2, held_out=4)
@@ -25,6 +27,7 @@ def test_raft_learns(tmp_path: Path) -> None:
     assert recipe.sheet(trainer.average).shape == (4 * 128, 3 * 128, 3)
 
 
+@pytest.mark.slow
 def test_flow_completion_learns(tmp_path: Path) -> None:
     recipe = FlowCompletion(width=8, batch_size=4, frames=4, height=16, across=24, held_out=8)
     training = Training(steps=80, learning_rate=3e-3, average=0.9, validate_every=80, threads=1)

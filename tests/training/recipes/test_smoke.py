@@ -90,6 +90,7 @@ def recipe(name: str, folders: dict[str, str], **settings: object) -> Any:
 
 
 @pytest.mark.parametrize("name", SMALL)
+@pytest.mark.slow
 def test_a_few_steps_lower_the_validation_error(name: str, folders: dict[str, str], tmp_path: Path) -> None:
     built = recipe(name, folders)
     trainer = Trainer(name, built, OTHERS.get(name, TRAINING), tmp_path)

@@ -25,8 +25,9 @@ MAX_WANDERING = 4.2  # standard deviation of the coarse picture, relative to the
 
 
 def is_moving_texture(frames: np.ndarray, masks: np.ndarray, flow: FlowPair, motion: Motion) -> bool:
-    """frames float32 (T, H, W, 3) RGB in [0, 1], masks bool (T, H, W), True = inpainted; flow: their own, for the camera.
+    """frames float32 (T, H, W, 3) RGB in [0, 1], masks bool (T, H, W), True = inpainted.
 
+    flow    of their window, which tells how fast the camera is
     motion  estimates flow anew: beside masks, that of the window is completed rather than measured
     """
     if len(frames) < MIN_FRAMES or np.median(lengths(flow.camera[0])) > MAX_CAMERA:

@@ -1,8 +1,8 @@
 """`is_moving_texture`: whether water, leaves or the like move around a mask, so that a picture at rest would stand out.
 
 Their fine detail changes, and no motion explains how, while their colours stay in place. People and a camera that
-moves are explained by motion, or shift colours; noise changes no more in several frames than in one. Of 750 places in
-30 clips, only those in a fountain are taken, and none with people.
+moves are explained by motion, or shift colours; noise changes no more in several frames than in one.
+In doubt it says no: of 750 places in 30 clips, it takes only three in a fountain, and misses them where light changes.
 """
 
 import cv2

@@ -28,8 +28,9 @@ def reduce_flicker(pixels: np.ndarray, inpainted: np.ndarray, flow: FlowPair) ->
     The first and the last frame stay, and so do frames that repeat one beside them.
     """
     frames = [t for t in range(1, len(pixels) - 1) if inpainted[t].any() and not flow.static[t - 1 : t + 1].any()]
+    nothing = np.zeros(inpainted.shape[1:], bool)  # is hidden: inpainted pixels are sources, too
     for _ in range(ROUNDS):
-        corrections = in_threads(lambda t: _correction(pixels, inpainted[t], flow, t), frames)
+        corrections = in_threads(lambda t: _correction(pixels, inpainted[t], nothing, flow, t), frames)
         found = {t: correction for t, correction in zip(frames, corrections) if correction}
         for t, (where, colours) in found.items():
             pixels[t][where] = colours
@@ -37,10 +38,10 @@ def reduce_flicker(pixels: np.ndarray, inpainted: np.ndarray, flow: FlowPair) ->
 
 
 def _correction(
-    pixels: np.ndarray, mask: np.ndarray, flow: FlowPair, t: int
+    pixels: np.ndarray, mask: np.ndarray, nothing: np.ndarray, flow: FlowPair, t: int
 ) -> tuple[tuple[np.ndarray, np.ndarray], np.ndarray] | None:
     """Rows and columns of the pixels that flicker in frame t, and their new colours (N, 3); None if hardly any do."""
-    box, nothing = bounding_box(mask), np.zeros_like(mask)
+    box = bounding_box(mask)
     assert box  # its caller has chosen such frames
     box = box.expanded(AROUND, AROUND, *mask.shape[::-1])
     mask = mask[box.slices]

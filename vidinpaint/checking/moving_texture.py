@@ -1,4 +1,4 @@
-"""`is_moving_texture`: whether water, leaves or the like move around a mask, so that a picture at rest would stand out.
+"""`is_moving_texture`: whether spray, water or the like move around a mask, so that a picture at rest would stand out.
 
 Their fine detail changes, and no motion explains how, while their colours stay in place. People and a camera that
 moves are explained by motion, or shift colours; noise changes no more in several frames than in one.

@@ -18,7 +18,7 @@ from vidinpaint.propagation.thin_parts import come_and_go
 class ReduceFlicker(Settings):
     """Spreads sudden changes under the mask over a few frames, along the flow.
 
-    Not under text that comes and goes, and not amid water or leaves, which are meant to change.
+    Not under text that comes and goes, and not amid spray or restless water, which are meant to change.
     """
 
     on: bool = setting(True, "Whether inpainted pixels that jump from frame to frame are evened out.")

@@ -49,7 +49,7 @@ class Inpaint(UsesInpainters):
     curation: bool = curation_setting()
     detail: float = detail_setting()
     moving_textures: bool = setting(
-        True, f"Whether {MOVING_PATCHES} takes over from {PATCHES} where water or leaves move around the mask."
+        True, f"Whether {MOVING_PATCHES} takes over from {PATCHES} where spray or restless water surround the mask."
     )
     remainder_method: str = setting("harmonic", "Inpainter for the few pixels that remain, frame by frame.")
     name: ClassVar[str] = "inpaint"

@@ -6,6 +6,7 @@ runs, so that --help is fast.
 
 import atexit
 import gc
+import os
 import sys
 import traceback
 from collections.abc import Sequence
@@ -32,6 +33,8 @@ SECTIONS = {
 def main(arguments: Sequence[str] | None = None) -> int:
     """Run one command, by default that of `sys.argv`, and return the exit code."""
     state = State()
+    # NumPy's threads would spin for 30 ms after each product of matrices, on cores that OpenCV and Numba need.
+    os.environ.setdefault("OPENBLAS_THREAD_TIMEOUT", "4")
     atexit.register(gc.freeze)  # Python would search for cycles among all of Numba's objects, for .2 s
     for stream in (sys.stdout, sys.stderr):
         if isinstance(stream, TextIOWrapper) and stream.errors == "strict":  # names may hold what it cannot encode

@@ -4,6 +4,8 @@ import cv2
 import numpy as np
 
 from vidinpaint.core.window import Box
+from vidinpaint.flow.dis import Dis
+from vidinpaint.numerics.channels import channel_max, lengths
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.resampling import warped
 from vidinpaint.tracking.recogniser import Recogniser
@@ -29,7 +31,6 @@ class Follower:
     def __init__(self, recogniser: Recogniser, view: View, mask: np.ndarray) -> None:
         """mask: float32 (h, w), 0 to 1, of the small picture of `view`, in which the object can be seen."""
         self._recogniser = recogniser.copy()
-        self._motion = cv2.DISOpticalFlow.create(cv2.DISOPTICAL_FLOW_PRESET_MEDIUM)
         region = surroundings(mask > 0.5)
         assert region is not None
         self._view, self._mask = view, mask
@@ -52,7 +53,7 @@ class Follower:
         """The mask of the frame before, moved along the optical flow."""
         if not self._mask.any():
             return self._mask
-        flow = self._motion.calc(view.grey, self._view.grey, None)
+        flow = Dis(sparse=True).between(view.grey, self._view.grey)
         carried = warped(self._mask, flow, cv2.BORDER_CONSTANT)
         if area(carried) >= LEAST_AREA:
             self._note_others(view, flow, carried > 0.5)
@@ -61,8 +62,8 @@ class Follower:
     def _note_others(self, view: View, flow: np.ndarray, carried: np.ndarray) -> None:
         """What was seen beside the object in the frame before, and what of it does not move with the object."""
         before = warped(self._view.small, flow, cv2.BORDER_REPLICATE)
-        self._beside = (cv2.blur(cv2.absdiff(before, view.small).max(2), (3, 3)) < SAME_COLOUR) & ~carried
-        motion = np.hypot(*np.moveaxis(flow - np.median(flow[carried], axis=0), 2, 0))
+        self._beside = (cv2.blur(channel_max(cv2.absdiff(before, view.small)), (3, 3)) < SAME_COLOUR) & ~carried
+        motion = lengths(flow - np.median(flow[carried], axis=0))
         self._others = self._beside & (motion > OTHER_MOTION + SPREAD * np.median(motion[carried]))
 
     def _follow(self, view: View, carried: np.ndarray) -> np.ndarray:

@@ -37,8 +37,8 @@ class PictureFeatures:
         """float32 (GRID * GRID, FEATURES + COLOURS), row by row, of a picture uint8 (h, w, 3) RGB of any size."""
         scaled = cv2.resize(picture, (SIDE, SIDE), interpolation=cv2.INTER_AREA)
         deep = self._network(scaled.astype(np.float32) / np.float32(127.5) - np.float32(1))[0]
-        small = cv2.resize(picture, (GRID, GRID), interpolation=cv2.INTER_AREA)
+        small = cv2.resize(scaled, (GRID, GRID), interpolation=cv2.INTER_AREA)
         colour = cv2.cvtColor(small, cv2.COLOR_RGB2LAB).astype(np.float32) / np.float32(128) - np.float32(1)
         constant = np.ones((GRID, GRID, 1), np.float32)
         shallow = np.dstack([colour, colour * colour, constant]).reshape(GRID * GRID, COLOURS)
-        return np.hstack([deep.reshape(FEATURES, -1).T, shallow])
+        return np.vstack([deep.reshape(FEATURES, -1), shallow.T]).T  # stays in the order that the network gave it

@@ -1,9 +1,10 @@
 """Shadows, clean plates and missing masks, where the truth is known: real clips with something laid over them.
 
-    python benchmarks/mask_care.py [--shared ../shared] [--parts shadows,plates,missing] [--sheets FOLDER]
+    python benchmarks/mask_care.py [--shared ../shared] [--parts steady,changing,plates,missing] [--sheets FOLDER]
 
-shadows  An object and its soft shadow (gain 0.5 to 0.8) move over a clip; only the object is masked. `gain` is how much
+steady   An object and its soft shadow (gain 0.5 to 0.8) move over a clip; only the object is masked. `gain` is how much
          `--shadows` lowers the error in the shadow; `elsewhere` the share of all other pixels that it changes visibly.
+changing The same with a shadow that has the object's own outline.
 plates   A box that stays, and the first frame as a clean plate: shifted by 6 pixels, 10 % brighter and noisy. `gain` is
          that of hole PSNR, `best` what the first frame itself would gain: it does not show what moves.
 missing  The object of one clip moves over another one; half of its masks are left out at random. `loss` is that of
@@ -16,6 +17,7 @@ import argparse
 import json
 import tempfile
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 
 import cv2
@@ -30,7 +32,7 @@ from vidinpaint.numerics.morphology import dilate
 RESULTS = Path(__file__).parent / "results" / "mask_care.json"
 FRAMES = 32
 GROUNDS = ("coast_drone", "street_static", "kitten_pattern", "reef", "stage_bilibili", "old_street", "coffee", "cups")
-OBJECTS = ("soapbox", "drift_straight", "breakdance", "tennis")
+OBJECTS = ("soapbox", "drift_straight", "breakdance", "camel")
 STILL = ("street_static", "old_street", "tennis_atp", "baby_clideo", "onepiece_sub", "breakdance", "dogs_jump", "camel")
 VISIBLE = 12  # levels of 255
 
@@ -52,15 +54,21 @@ def crossing_object(clips: Clips, number: int) -> tuple[np.ndarray, np.ndarray]:
     return np.stack(moved[0]), np.stack(moved[1]) > 0
 
 
-def shadow_of(mask: np.ndarray) -> np.ndarray:
-    """float32 (H, W), 0 to 1: an ellipse with a soft edge that reaches from the foot of a mask to the lower right."""
-    _, y, width, height = cv2.boundingRect(mask.view(np.uint8))
-    foot = int(np.flatnonzero(mask[y + height - 3]).mean())
-    shadow = cv2.ellipse(np.zeros(mask.shape, np.float32), (foot + 14, y + height + 4), (36, 13), 15, 0, 360, 1, -1)
+def ellipse(mask: np.ndarray) -> np.ndarray:
+    """float32 (H, W), 0 to 1: an ellipse with a soft edge, below the centre of a mask and to its right."""
+    rows, columns = np.nonzero(mask)
+    centre = round(columns.mean()) + 20, round(rows.mean()) + 30
+    shadow = cv2.ellipse(np.zeros(mask.shape, np.float32), centre, (48, 20), 15, 0, 360, 1, -1)
     return cv2.GaussianBlur(shadow, (0, 0), 3)
 
 
-def shadows(clips: Clips, number: int) -> Outcome:
+def outline(mask: np.ndarray) -> np.ndarray:
+    """float32 (H, W), 0 to 1: the mask itself with a soft edge, moved to the lower right; it changes as the mask does."""
+    moved = cv2.warpAffine(mask.astype(np.float32), np.array([[1.0, 0, 22], [0, 1, 16]]), (WIDTH, HEIGHT))
+    return cv2.GaussianBlur(moved, (0, 0), 4)
+
+
+def shadows(shadow_of: Callable[[np.ndarray], np.ndarray], clips: Clips, number: int) -> Outcome:
     truth, (pixels, masks) = load_clip(clips[GROUNDS[number]], FRAMES), crossing_object(clips, number)
     shadow, gain = np.stack([shadow_of(mask) for mask in masks]), np.linspace(0.5, 0.8, len(GROUNDS))[number]
     given = np.where(masks[..., None], pixels, np.rint(truth * (1 - (1 - gain) * shadow[..., None])).astype(np.uint8))
@@ -74,7 +82,9 @@ def shadows(clips: Clips, number: int) -> Outcome:
 def plates(clips: Clips, number: int) -> Outcome:
     truth, masks = load_clip(clips[STILL[number]], FRAMES), np.zeros((FRAMES, HEIGHT, WIDTH), bool)
     masks[:, 24:74, 320:400] = True
-    plate = cv2.warpAffine(truth[0], np.array([[1.0, 0, 5], [0, 1, -3]]), (WIDTH, HEIGHT), borderMode=cv2.BORDER_REFLECT)
+    plate = cv2.warpAffine(
+        truth[0], np.array([[1.0, 0, 5], [0, 1, -3]]), (WIDTH, HEIGHT), borderMode=cv2.BORDER_REFLECT
+    )
     plate = np.clip(1.1 * plate + np.random.default_rng(number).normal(0, 4, plate.shape), 0, 255)
     with tempfile.TemporaryDirectory() as folder:
         cv2.imwrite(f"{folder}/plate.png", np.rint(plate[..., ::-1]).astype(np.uint8))
@@ -95,7 +105,8 @@ def missing(clips: Clips, number: int) -> Outcome:
 
 
 PARTS: dict[str, tuple[Callable[[Clips, int], Outcome], tuple[str, ...]]] = {
-    "shadows": (shadows, GROUNDS),
+    "steady": (partial(shadows, ellipse), GROUNDS),
+    "changing": (partial(shadows, outline), GROUNDS),
     "plates": (plates, STILL),
     "missing": (missing, GROUNDS),
 }

@@ -16,7 +16,7 @@ from vidinpaint.stages.reference_frames import CompleteReferenceFrames
 from vidinpaint.stages.resting import PropagateAtRest
 from vidinpaint.stages.scan import Scan
 from vidinpaint.stages.sequences import CHECK_AND_WRITE, CROP
-from vidinpaint.stages.shadows import IncludeShadows
+from vidinpaint.stages.shadows import FindShadows, IncludeShadows, LiftShadow
 from vidinpaint.stages.thin_parts import WeighThinParts
 from vidinpaint.stages.things_behind import ShowThingsBehind
 
@@ -30,6 +30,7 @@ graph = Graph(
     reference_frames=CompleteReferenceFrames(),
     clip=Decode(),
     object_mask=ReadMask(),
+    shadows=FindShadows(),
     mask=IncludeShadows(),
     **CROP,
     exposure=MatchExposure(),
@@ -41,6 +42,7 @@ graph = Graph(
     background=WeighThinParts(),
     steady=ReduceFlicker(),
     inpainted=ShowThingsBehind(),
-    finished=Finish(),
+    with_grain=Finish(),
+    finished=LiftShadow(),
     **CHECK_AND_WRITE,
 )

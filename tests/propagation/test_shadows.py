@@ -6,7 +6,7 @@ import pytest
 import vidinpaint
 from tests.scenes import box_masks, pan
 from vidinpaint.numerics.morphology import dilate
-from vidinpaint.propagation.shadows import shadows
+from vidinpaint.propagation.shadows.darkened import shadows
 
 T, H, W = 12, 120, 160
 GROUND = pan(T, H, W, 0.0) * np.float32(0.8) + np.float32(0.2)

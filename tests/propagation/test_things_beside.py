@@ -5,7 +5,7 @@ import numpy as np
 from tests.scenes import box_masks, pan
 from vidinpaint.masks.fit import MaskFit
 from vidinpaint.propagation.things_beside import ThingsBeside
-from vidinpaint.stages.shadows import IncludeShadows
+from vidinpaint.stages.shadows import FindShadows
 from vidinpaint.video.arrays.reader import ArrayReader
 
 T, H, W = 12, 120, 160
@@ -63,7 +63,7 @@ def test_the_masks_of_tracking_are_completed_and_others_are_not() -> None:
     frames[masks | feet] = (250, 20, 20)  # no shadow has this colour
     with ArrayReader(frames) as reader:
         clip = reader.read(np.arange(T), 0, T)
-    tracked, given = (IncludeShadows()(clip, masks, fit) for fit in (MaskFit(follows=True), MaskFit()))
+    tracked, given = (FindShadows()(clip, masks, fit).mask for fit in (MaskFit(follows=True), MaskFit()))
     assert tracked[masks].all()
     assert tracked[feet].mean() > 0.95
     assert np.array_equal(given, masks)

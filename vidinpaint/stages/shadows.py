@@ -1,39 +1,52 @@
-"""IncludeShadows: extends the mask of an object to the shadow that it casts."""
+"""FindShadows, IncludeShadows and LiftShadow: the shadow that an object casts is inpainted with it, or brightened."""
 
-from collections.abc import Callable
-from dataclasses import dataclass
-from typing import ClassVar
+from dataclasses import dataclass, replace
+from typing import ClassVar, NamedTuple
 
 import cv2
 import numpy as np
 
+from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.core.clip import Clip
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import Settings, setting
+from vidinpaint.core.window import Box, Window
 from vidinpaint.flow.dis import Dis
 from vidinpaint.flow.estimate import background_flow, flow_around, passing_by
 from vidinpaint.masks.fit import MaskFit
+from vidinpaint.numerics.channels import channel_min
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import in_threads, one_opencv_thread
 from vidinpaint.propagation.propagate import STRICT, propagate_once
 from vidinpaint.propagation.resting import propagate_at_rest
-from vidinpaint.propagation.shadows import shadows
+from vidinpaint.propagation.shadows.darkened import shadows
+from vidinpaint.propagation.shadows.gain import shadow_gain
+from vidinpaint.propagation.shadows.lifting import lifted_share
 from vidinpaint.propagation.things_beside import ThingsBeside, apart
 from vidinpaint.stages.exposure import exposure_of
-from vidinpaint.video.pixels.colour import downscaled_rgb
+from vidinpaint.video.pixels.colour import downscaled_rgb, rgb_from_planes
 
 SIZE = 320  # longer side, in pixels, of the frames that are compared: shadows are large and soft
 ROUNDS = 2  # the second one follows long shadows, and no longer takes parts of them for background
 FEW = 0.002  # of the masks; where no more is found near the limit of the reach, no shadow goes on beyond it
 MAX_ISLAND = 0.0005  # of the frame; smaller known areas in a mask show hardly any background
 ALL_KNOWN = 0.99  # known share from which on a small pixel holds nothing of the object
+IN_SHADOW, MARGIN = 0.985, 2  # gain below which a shadow is removed, and small pixels around it
 
-Belongings = Callable[[np.ndarray, np.ndarray, np.ndarray, np.ndarray, np.ndarray], np.ndarray]
-"""Frames, their background, masks, where the background is known, what travels -> what belongs to the masks."""
+
+class Shadows(NamedTuple):
+    """Of the frames that a window reads.
+
+    mask  bool (T, H, W): the object, and what is removed with it
+    gain  float32 (T, h, w, 3) of its shadow in downscaled frames, see `shadow_gain`. Default: None, not known
+    """
+
+    mask: np.ndarray
+    gain: np.ndarray | None = None
 
 
 @dataclass(frozen=True)
-class IncludeShadows(Settings):
+class FindShadows(Settings):
     """Finds shadows beside the mask by comparing every frame with the background that other frames show.
 
     They are then inpainted like the object itself; unless all are asked for, only those on the ground: beside the upper
@@ -53,34 +66,57 @@ class IncludeShadows(Settings):
     name: ClassVar[str] = "shadows"
     phase: ClassVar[Phase] = "read"
 
-    def __call__(self, clip: Clip, object_mask: np.ndarray, mask_fit: MaskFit) -> np.ndarray:
+    def __call__(self, clip: Clip, object_mask: np.ndarray, mask_fit: MaskFit) -> Shadows:
         ground_only = self.when != "always"
         has_shadow = mask_fit.follows if self.when == "auto" else self.when != "never"
         if not (has_shadow or mask_fit.tracked) or not object_mask.any():
-            return object_mask
-
-        def belongings(
-            frames: np.ndarray, background: np.ndarray, masks: np.ndarray, seen: np.ndarray, passing: np.ndarray
-        ) -> np.ndarray:
-            found, things = np.zeros_like(masks), ThingsBeside(frames, background, masks, seen)
-            if has_shadow:
-                dark = shadows(frames, background, masks, seen, things.others())
-                found |= dark & _lower_parts(masks) if ground_only else dark
-            if mask_fit.tracked:
-                found |= things.missed_parts() & ~passing
-            return found
-
+            return Shadows(object_mask)
         scale = min(1.0, SIZE / max(clip.width, clip.height))
         size = max(1, round(clip.width * scale)), max(1, round(clip.height * scale))
         with one_opencv_thread():
             small = in_threads(lambda t: downscaled_rgb(clip, t, object_mask[t], size), range(len(clip)))
             frames = exposure_of(clip, object_mask).level(np.stack([pixels for pixels, _ in small]))
             masks = np.stack([share < ALL_KNOWN for _, share in small])
-            searched = _lower_parts(masks) if ground_only and not mask_fit.tracked else np.ones_like(masks)
-            found = _found(frames, masks, searched, round(self.reach * size[1]), belongings)
+            found, gain = _found(frames, masks, round(self.reach * size[1]), has_shadow, ground_only, mask_fit.tracked)
         shape = clip.width, clip.height
         both = zip(object_mask, found)
-        return np.stack(in_threads(lambda one: _without_islands(one[0] | _enlarged(one[1], shape)), both))
+        return Shadows(
+            np.stack(in_threads(lambda one: _without_islands(one[0] | _enlarged(one[1], shape)), both)), gain
+        )
+
+
+@dataclass(frozen=True)
+class IncludeShadows:
+    """The mask of a window with the shadows that were found: bool (T, H, W), True = inpaint."""
+
+    name: ClassVar[str] = "include_shadows"
+    phase: ClassVar[Phase] = "read"
+
+    def __call__(self, shadows: Shadows) -> np.ndarray:
+        return shadows.mask
+
+
+@dataclass(frozen=True)
+class LiftShadow:
+    """Brightens a shadow whose gain is known, where inpainting has not found the ground that shows through it."""
+
+    name: ClassVar[str] = "lift_shadow"
+    phase: ClassVar[Phase] = "compute"
+
+    def __call__(
+        self, clip: Clip, object_mask: np.ndarray, shadows: Shadows, crop: Box, window: Window, with_grain: Canvas
+    ) -> Canvas:
+        if shadows.gain is None:
+            return with_grain
+        objects, gains = object_mask[window.owned][:, *crop.slices], shadows.gain[window.owned]
+        frames = rgb_from_planes(clip.cut(window.start, window.stop), crop, objects)
+        for frame, gain in zip(frames, gains):
+            np.minimum(frame / cv2.resize(gain, (clip.width, clip.height))[crop.slices], 1, out=frame)
+        ground = (with_grain.source != Source.ORIGINAL) & ~objects
+        share = lifted_share(frames, with_grain.pixels, ground, objects, clip.width / gains.shape[2])
+        pixels = with_grain.pixels + share[..., None] * (frames - with_grain.pixels)
+        source = np.where(share > 0.5, np.uint8(Source.UNBLENDED), with_grain.source)
+        return replace(with_grain, pixels=pixels, source=source)
 
 
 def _lower_parts(masks: np.ndarray) -> np.ndarray:
@@ -94,16 +130,14 @@ def _lower_parts(masks: np.ndarray) -> np.ndarray:
 
 
 def _found(
-    frames: np.ndarray, masks: np.ndarray, searched: np.ndarray, reach: int, belongings: Belongings
-) -> np.ndarray:
-    """bool (T, h, w): what belongs to the masks, up to `reach` pixels from them, and in a second round from that.
-
-    searched  bool (T, h, w): where it may be
-    """
-    found, around = np.zeros_like(masks), None
+    frames: np.ndarray, masks: np.ndarray, reach: int, has_shadow: bool, ground_only: bool, tracked: bool
+) -> Shadows:
+    """What belongs to the masks bool (T, h, w), up to `reach` pixels from them, and in a second round from that."""
+    found, around, gain = np.zeros_like(masks), None, None
+    searched = _lower_parts(masks) if ground_only and not tracked else np.ones_like(masks)
     passing = passing_by(flow_around(Dis(sparse=True), frames, masks), masks)
     others = apart(passing, masks)  # the rest is the object's own shadow
-    for _ in range(ROUNDS):
+    for number in range(ROUNDS):
         joined = masks | found
         near = dilate(joined, reach)
         hidden = near | others
@@ -112,12 +146,20 @@ def _found(
         missing = unknown & ~joined & searched  # what is under the masks is not compared
         if missing.any():
             around = around or flow_around(Dis(), pixels, unknown)  # without the shadow, which moves with the object
-            propagate_once(pixels, missing, background_flow(around, unknown), STRICT, doubted=unknown)
+            flow = background_flow(around, unknown)
+            propagate_once(pixels, missing, flow, STRICT, doubted=unknown)
+            if has_shadow and not number:
+                gain = shadow_gain(frames, masks, flow.forward, ROUNDS * reach)
         seen = near & searched & ~joined & ~others & ~missing
-        found = found | belongings(frames, pixels, joined, seen, passing) & ~others
+        things = ThingsBeside(frames, pixels, joined, seen)
+        if has_shadow and gain is None:
+            dark = shadows(frames, pixels, joined, seen, things.others()) & ~others
+            found |= dark & _lower_parts(joined) if ground_only else dark
+        if tracked:
+            found |= things.missed_parts() & ~passing & ~others
         if np.count_nonzero(found & ~dilate(joined, reach * 3 // 4)) <= FEW * np.count_nonzero(masks):
             break
-    return found
+    return Shadows(found if gain is None else found | dilate(channel_min(gain) < IN_SHADOW, MARGIN), gain)
 
 
 def _without_islands(mask: np.ndarray) -> np.ndarray:

@@ -33,7 +33,16 @@ RESULTS = Path(__file__).parent / "results" / "mask_care.json"
 FRAMES = 32
 GROUNDS = ("coast_drone", "street_static", "kitten_pattern", "reef", "stage_bilibili", "old_street", "coffee", "cups")
 OBJECTS = ("soapbox", "drift_straight", "breakdance", "camel")
-STILL = ("street_static", "old_street", "tennis_atp", "baby_clideo", "onepiece_sub", "breakdance", "dogs_jump", "camel")
+STILL = (
+    "street_static",
+    "old_street",
+    "tennis_atp",
+    "baby_clideo",
+    "onepiece_sub",
+    "breakdance",
+    "dogs_jump",
+    "ui_screen",
+)
 VISIBLE = 12  # levels of 255
 
 Clips = dict[str, Path]
@@ -63,7 +72,7 @@ def ellipse(mask: np.ndarray) -> np.ndarray:
 
 
 def outline(mask: np.ndarray) -> np.ndarray:
-    """float32 (H, W), 0 to 1: the mask itself with a soft edge, moved to the lower right; it changes as the mask does."""
+    """float32 (H, W), 0 to 1: the mask itself with a soft edge, moved to the lower right."""
     moved = cv2.warpAffine(mask.astype(np.float32), np.array([[1.0, 0, 22], [0, 1, 16]]), (WIDTH, HEIGHT))
     return cv2.GaussianBlur(moved, (0, 0), 4)
 

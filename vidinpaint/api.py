@@ -93,7 +93,7 @@ def inpaint(
     render           "full": the whole clip is encoded again; "smart": only groups of pictures with masks, and all
                      others are copied as they are; "auto": smart where that is possible and the settings ask for no
                      quality, such as `crf`. Default: that of the config, "auto"
-    grow             pixels by which masks are widened, 0 to 1000; "auto": by a twelfth of the size of what they mark.
+    grow             pixels by which masks are widened, 0 to 1000; "auto": by an eighth of the size of what they mark.
                      Default: that of the config, 0, but where masks end inside an object, its rim
     shadows          also remove the shadows of what is under the masks, up to a quarter of the frame's height away.
                      Default: that of the config, only where masks follow an object

@@ -10,7 +10,7 @@ import pytest
 
 import vidinpaint
 from tests.scenes import pan
-from vidinpaint.masks.missing import _either
+from vidinpaint.masks.missing import _by_motion
 
 T, H, W, RADIUS = 24, 120, 200, 14
 DROPPED = (3, 4, 8, 11, 12, 13, 17, 20)
@@ -41,6 +41,29 @@ def test_a_moving_object_is_removed_from_every_frame(clip: np.ndarray) -> None:
     result = vidinpaint.inpaint(clip, masks, config="preview")
     remaining = [np.mean((result[t] == clip[t]).all(-1)[disc]) for t, disc in enumerate(discs(RADIUS))]
     assert max(remaining) < 0.05
+
+
+@pytest.mark.parametrize(("between", "removed"), [(DROPPED, True), ((8,), False)], ids=["many gaps", "one gap"])
+def test_masks_are_missing_at_the_ends_if_many_are_between(clip: np.ndarray, between: tuple, removed: bool) -> None:
+    masks, ends = discs(RADIUS + 2), [0, 1, T - 1]
+    masks[[*between, *ends]] = False
+    result = vidinpaint.inpaint(clip, masks, config="preview")
+    remaining = (result == clip).all(-1)[ends][discs(RADIUS)[ends]].mean()
+    assert remaining < 0.05 if removed else remaining == 1
+
+
+def test_an_object_is_found_by_its_looks_where_the_flow_loses_it(clip: np.ndarray) -> None:
+    """An arm that points another way in each frame."""
+    frames, masks = clip.copy(), discs(RADIUS + 1)
+    for t, (frame, mask) in enumerate(zip(frames, masks)):
+        centre, way = np.argwhere(mask).mean(0)[::-1], np.array([np.cos(2.0 * t), np.sin(2.0 * t)])
+        ends = (np.rint(centre + length * way).astype(int) for length in (RADIUS - 2, RADIUS + 8))
+        arm = cv2.line(np.zeros((H, W), np.uint8), *ends, 1, 7) > 0
+        frame[arm], mask[arm] = (255, 0, 255), True
+    masks[[*DROPPED]] = False
+    result = vidinpaint.inpaint(frames, masks, config="preview")
+    arms = [(each[[*DROPPED]] == (255, 0, 255)).all(-1).sum() for each in (result, frames)]
+    assert arms[0] < 0.03 * arms[1]
 
 
 def test_masks_are_taken_as_they_are_if_asked_for(clip: np.ndarray) -> None:
@@ -121,6 +144,6 @@ def test_a_missing_mask_is_wider_where_its_two_guesses_lie_apart() -> None:
     one, other = np.zeros((2, 80, 80), np.float32)
     one[50:70, 10:70] = other[50:70, 10:70] = 1
     one[20:50, 25:29] = other[20:50, 41:45] = 1
-    either = _either(one, other) > 0.5
+    either = _by_motion(np.stack([one, other]), 0)
     assert either[20:35, 25:45].all()
     assert not either[70:].any()

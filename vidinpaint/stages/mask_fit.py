@@ -18,7 +18,7 @@ from vidinpaint.masks.fringe import fringe_width
 from vidinpaint.masks.growing import grown
 from vidinpaint.masks.late import MOST_LATE, TimelyMasks, lateness
 from vidinpaint.masks.masks import Masks
-from vidinpaint.masks.missing import MissingMasks, missing_ranges
+from vidinpaint.masks.missing import MissingMasks, ReadFrames, missing_ranges
 from vidinpaint.masks.specs import MaskSpec
 from vidinpaint.masks.unsteady import SteadyMasks, is_unsteady
 from vidinpaint.planning.timeline import Timeline
@@ -61,7 +61,8 @@ class MeasureFit(Settings):
         if self.complete and len(mask_specs) == 1:  # between several, frames may be left out on purpose
             fit = _faults(given_masks, timeline, _stored_grey(reader, timeline))
         if self.on:
-            fringe = _fringe(reader, timeline, _completed(reader, timeline, given_masks, fit))
+            drawn = _completed(reader, timeline, given_masks, replace(fit, missing=()))  # those made up are wider
+            fringe = _fringe(reader, timeline, drawn)
             fit = replace(fit, follows=fringe > 0, rim=fringe + MORE if fringe else 0)
         if self.tracked and _move(given_masks):
             fit = replace(fit, follows=True)
@@ -129,11 +130,11 @@ class FitMasks:
 
 
 def _completed(reader: Reader, timeline: Timeline, masks: Masks, fit: MaskFit) -> Masks:
-    grey, motion = _stored_grey(reader, timeline), Dis().between
+    frames, grey, motion = _stored(reader, timeline), _stored_grey(reader, timeline), Dis().between
     if fit.missing:
         count = sum(stop - start for start, stop in fit.missing)
         note = f"{count} masks that are missing between others were made from these (--grow 0: none)"
-        masks = masks.completed(MissingMasks(masks, fit.missing, grey, motion), note)
+        masks = masks.completed(MissingMasks(masks, fit.missing, timeline.shots, frames, motion), note)
     if fit.late:
         when = f"{abs(fit.late)} frame{'s' * (abs(fit.late) > 1)} too {'late' if fit.late > 0 else 'early'}"
         note = f"the masks come {when}: what they mark at the right time was inpainted, too (--grow 0: not)"
@@ -144,11 +145,12 @@ def _completed(reader: Reader, timeline: Timeline, masks: Masks, fit: MaskFit) -
     return masks
 
 
-def _stored_grey(reader: Reader, timeline: Timeline) -> ReadGrey:
+def _stored(reader: Reader, timeline: Timeline) -> ReadFrames:
     """Reads frames in the orientation in which they are stored, as masks have it."""
     frames, stored = ClipFrames(reader, timeline.pts), reader.info.turn.inverse()
+    return lambda start, stop: np.ascontiguousarray(stored(frames(start, stop), rows=1))
 
-    def grey(start: int, stop: int) -> np.ndarray:
-        return np.stack([cv2.cvtColor(frame, cv2.COLOR_RGB2GRAY) for frame in stored(frames(start, stop), rows=1)])
 
-    return grey
+def _stored_grey(reader: Reader, timeline: Timeline) -> ReadGrey:
+    frames = _stored(reader, timeline)
+    return lambda start, stop: np.stack([cv2.cvtColor(frame, cv2.COLOR_RGB2GRAY) for frame in frames(start, stop)])

@@ -69,7 +69,7 @@ class FindShadows(Settings):
     def __call__(self, clip: Clip, object_mask: np.ndarray, mask_fit: MaskFit) -> Shadows:
         ground_only = self.when != "always"
         has_shadow = mask_fit.follows if self.when == "auto" else self.when != "never"
-        if not (has_shadow or mask_fit.tracked) or not object_mask.any():
+        if not (has_shadow or mask_fit.tracked) or len(clip) < 2 or not object_mask.any():
             return Shadows(object_mask)
         scale = min(1.0, SIZE / max(clip.width, clip.height))
         size = max(1, round(clip.width * scale)), max(1, round(clip.height * scale))

@@ -66,7 +66,7 @@ def ground_changes(frames: np.ndarray, masks: np.ndarray, forward: np.ndarray, r
     masks    bool (T, H, W), True = the object
     forward  float32 (T - 1, H, W, 2): the flow of the ground, in pixels
     """
-    marked = masks.any((1, 2))
+    marked = np.asarray(masks.any((1, 2)))
     pairs = np.flatnonzero(marked[:-1] & marked[1:])
     chosen = pairs[np.linspace(0, len(pairs) - 1, min(MAX_PAIRS, len(pairs))).astype(int)]
     of_pairs = in_threads(lambda t: _of_pair(frames[t : t + 2], masks[t : t + 2], forward[t], reach, t), chosen)

@@ -11,7 +11,7 @@ def test_large_parts_grow_more() -> None:
     masks[1, 40:46, 40:46] = True
     wide, narrow = ((mask.any(0).sum() - before) / 2 for mask, before in zip(grown(masks, AUTO), (30, 6)))
     assert (wide, narrow) == (5, 2)
-    np.testing.assert_array_equal(grown(masks, 3)[0], grown(masks, AUTO)[0])
+    np.testing.assert_array_equal(grown(masks, 5)[0], grown(masks, AUTO)[0])
 
 
 def test_nothing_stays_nothing() -> None:

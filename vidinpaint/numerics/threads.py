@@ -41,8 +41,18 @@ def frame_by_frame(function: Callable[..., tuple[np.ndarray, ...]], *arrays: np.
     Several threads work at once, and what is computed in between stays in the processor's own memory: with arrays of
     a whole window, most of the time would go into waiting for the machine's.
     """
-    frames = in_threads(lambda t: function(*(array[t : t + 1] for array in arrays)), range(len(arrays[0])))
-    return tuple(np.concatenate(values) for values in zip(*frames))
+    results: list[np.ndarray] = []
+    count, lock = len(arrays[0]), Lock()
+
+    def compute(t: int) -> None:
+        values = function(*(array[t : t + 1] for array in arrays))
+        with lock:  # written at once: joining them at the end would take twice the memory
+            results[:] = results or [np.empty((count, *value.shape[1:]), value.dtype) for value in values]
+        for result, value in zip(results, values):
+            result[t] = value[0]
+
+    in_threads(compute, range(count))
+    return tuple(results)
 
 
 def made_ahead(items: Iterator[_Item], count: int) -> Iterator[_Item]:

@@ -20,11 +20,14 @@ from vidinpaint.planning.spans import Span, find_spans, split_at_gaps
 log = logging.getLogger(__name__)
 
 FRAME_COPIES = 4  # of a window's planes in memory: read ahead, being computed, inpainted, waiting for the encoder
-CROP_BYTES = 75  # per crop pixel at the peak, with flow at half size: float RGB, flow, masks (measured)
-FLOW_BYTES = 33  # more per crop pixel where flow is estimated at full size
+CROP_BYTES = 62  # per crop pixel at the peak, with flow at half size: float RGB, flow, masks (measured)
+FLOW_BYTES = 46  # more per crop pixel where flow is estimated at full size
 MIN_LENGTH, MIN_CONTEXT = 8, 4  # frames
 MEMORY_SHARE, MIN_MEMORY, MAX_MEMORY = 1 / 6, 1600.0, 4000.0  # of the machine's; in 1e6 bytes
 FREE_SHARE, LEAST_MEMORY = 2 / 3, 400.0  # of what is free, below which windows become shorter; in 1e6 bytes
+LARGE_MEMORY, LONG_ENOUGH = 2000.0, 24
+"""Where no limit is given, windows of large frames take at most so many 1e6 bytes, as long as they keep so many frames:
+other programs, and other workers, need memory, too."""
 REACH = 16  # frames for which the background stays in view as the camera moves; 8 cost 3.7 dB on a fast pan
 
 
@@ -85,6 +88,7 @@ def make_windows(
     motion: np.ndarray | None = None,
     large: bool = False,
     picture: Box | None = None,
+    frugal: bool = False,
 ) -> tuple[Window, ...]:
     """Windows, in order, such that each frame of the shots belongs to one of them.
 
@@ -94,11 +98,12 @@ def make_windows(
     motion        float32 (T,): shift of each frame from the previous one, relative to the height. Default: no motion
     large         whether flow is estimated on downscaled frames. Default: False
     picture       the part of the frames between black bars. Default: None, there are none
+    frugal        whether to stay within `LARGE_MEMORY` where windows keep `LONG_ENOUGH` frames. Default: False
 
     The crops of a window hold all masks of its own frames; a window without masks reads no context.
     Raises MaskCoverageError where masks cover a shot completely.
     """
-    planner = _Planner(masks, width, height, frame_bytes, settings, motion, large, picture)
+    planner = _Planner(masks, width, height, frame_bytes, settings, motion, large, picture, frugal)
     windows: list[Window] = []
     for shot, (start, stop) in enumerate(shots):
         planner.check_known_pixels(start, stop)
@@ -124,6 +129,7 @@ class _Planner:
     motion: np.ndarray | None
     large: bool
     picture: Box | None
+    frugal: bool
 
     @property
     def memory(self) -> float:
@@ -147,15 +153,21 @@ class _Planner:
 
     def _span_windows(self, shot: int, span: Span, start: int, stop: int) -> list[Window]:
         length, context = self.settings.length, self.settings.context
+        allowed: list[Window] = []  # the shortest ones so far within the limit
         while True:
             pieces = split_at_gaps(self._masked(*span[:2]), span[0], length, context)
             windows = [self._window(shot, piece, start, stop, context) for piece in pieces]
-            if max(map(self._bytes, windows)) <= self.memory * 1e6:
-                return windows
-            if length <= MIN_LENGTH and context <= MIN_CONTEXT:
+            needed, longest = max(map(self._bytes, windows)) / 1e6, max(map(len, windows))
+            if allowed and longest < LONG_ENOUGH:
+                return allowed
+            if needed <= self.memory:
+                allowed = windows
+                if not self.frugal or needed <= LARGE_MEMORY or longest < LONG_ENOUGH:
+                    return windows
+            elif length <= MIN_LENGTH and context <= MIN_CONTEXT:
                 log.warning(
                     "frames %d to %d: windows of %d frames need %.0f MB, more than plan.memory = %g MB",
-                    *(span[0], span[1] - 1, length, max(map(self._bytes, windows)) / 1e6, self.memory),
+                    *(span[0], span[1] - 1, length, needed, self.memory),
                 )
                 return windows
             length = min(length, max(MIN_LENGTH, length * 4 // 5))

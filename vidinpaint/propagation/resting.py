@@ -22,12 +22,13 @@ MIN_EQUAL_SHARE = 0.5
 MAX_SHIFT = 0.05  # pixels; a camera on a tripod had at most .05, one held still by hand .1 and more
 
 
-def propagate_at_rest(pixels: np.ndarray, unknown: np.ndarray) -> None:
+def propagate_at_rest(pixels: np.ndarray, unknown: np.ndarray, resting: np.ndarray | None = None) -> None:
     """Fill, in place, unknown pixels at rest from the same place in the nearest frames before and after.
 
     pixels float32 (T, H, W, 3) in [0, 1], unknown bool (T, H, W): set to False where a pixel was found.
+    resting: as `resting_places` returns it. Default: found here
     """
-    resting = resting_places(pixels, unknown)
+    resting = resting_places(pixels, unknown) if resting is None else resting
     run_in_ranges(_fill, unknown.shape[1], resting, pixels, unknown)
 
 
@@ -36,11 +37,14 @@ def resting_places(frames: np.ndarray, masks: np.ndarray) -> np.ndarray:
 
     frames float32 (T, H, W, 3) in [0, 1], masks bool (T, H, W), True = unknown. Pixels under masks are never read.
     """
-    greys = np.stack(in_threads(lambda frame: cv2.cvtColor(frame, cv2.COLOR_RGB2GRAY) * np.float32(255), frames))
+
+    def grey(t: int) -> np.ndarray:
+        return cv2.cvtColor(frames[t], cv2.COLOR_RGB2GRAY) * np.float32(255)
+
     samples = np.unique(np.linspace(0, len(frames) - 1, SAMPLES).astype(int))
     typical = np.empty(masks.shape[1:], np.float32)
-    run_in_ranges(_median, len(typical), greys[samples], masks[samples], typical)
-    return np.stack(in_threads(lambda t: _resting_in(greys[t], ~masks[t], typical), range(len(frames))))
+    run_in_ranges(_median, len(typical), np.stack(in_threads(grey, samples)), masks[samples], typical)
+    return np.stack(in_threads(lambda t: _resting_in(grey(t), ~masks[t], typical), range(len(frames))))
 
 
 def _resting_in(grey: np.ndarray, known: np.ndarray, typical: np.ndarray) -> np.ndarray:

@@ -60,8 +60,8 @@ class MakePlan(WindowSettings):
         info = reader.info
         frame_bytes = info.format.frame_bytes(info.height, info.width)
         large = downscaling_steps(info.width, info.height, LONGEST) > 0
-        size = info.width, info.height
-        return make_windows(shots, masks, *size, frame_bytes, self, timeline.motion, large, timeline.picture)
+        size, frugal = (info.width, info.height), large and self.automatic
+        return make_windows(shots, masks, *size, frame_bytes, self, timeline.motion, large, timeline.picture, frugal)
 
 
 def _note(memory: float, usual: float) -> str:

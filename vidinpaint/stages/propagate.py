@@ -14,6 +14,8 @@ from vidinpaint.propagation.propagate import LENIENT, propagate, propagate_once
 from vidinpaint.propagation.stains import stained
 from vidinpaint.propagation.thin_parts import come_and_go, thin_parts
 
+MOSTLY_OWNED = 0.7  # share of the frames from which on a copy of them would take more memory than it frees
+
 
 @dataclass(frozen=True)
 class Propagate:
@@ -47,4 +49,5 @@ class Propagate:
         source = np.where(crop_mask[owned], np.uint8(Source.PROPAGATED), at_rest.source[owned])
         source[unknown[owned] & crop_mask[owned]] = Source.UNFILLED
         mismatch, doubted = (None if each is None else each[owned] for each in (mismatch, doubted))
-        return Canvas(pixels[owned].copy(), source, mismatch, doubted)
+        is_most = len(source) > MOSTLY_OWNED * len(pixels)
+        return Canvas(pixels[owned] if is_most else pixels[owned].copy(), source, mismatch, doubted)

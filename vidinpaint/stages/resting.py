@@ -7,7 +7,7 @@ import numpy as np
 
 from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.core.graph import Phase
-from vidinpaint.propagation.resting import propagate_at_rest
+from vidinpaint.propagation.resting import propagate_at_rest, resting_places
 
 
 @dataclass(frozen=True)
@@ -24,8 +24,11 @@ class PropagateAtRest:
         source = np.where(crop_mask, np.uint8(Source.UNFILLED), np.uint8(Source.ORIGINAL))
         if not crop_mask.any():
             return Canvas(compensated, source)
+        resting = resting_places(compensated, crop_mask)
+        if not (resting & crop_mask).any():
+            return Canvas(compensated, source)
         pixels, unknown = compensated.copy(), crop_mask.copy()
-        propagate_at_rest(pixels, unknown)
+        propagate_at_rest(pixels, unknown, resting)
         found = crop_mask & ~unknown
         if not found.any():
             return Canvas(compensated, source)  # the copy is large, and equal

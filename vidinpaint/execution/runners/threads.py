@@ -32,6 +32,8 @@ def run_threads(run: WindowRun) -> None:
     def read() -> None:
         for window in windows:
             _put(to_compute, stop, run.read(window))
+            while to_compute.full() and not stop.wait(POLL_INTERVAL / 10):  # a second one would only take memory
+                pass
 
     def write() -> None:
         for _ in windows:

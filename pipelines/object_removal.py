@@ -3,7 +3,7 @@
 from vidinpaint.core.graph import Graph
 from vidinpaint.stages.decode import Decode
 from vidinpaint.stages.detect import Detect
-from vidinpaint.stages.exposure import CompensateExposure, MatchExposure
+from vidinpaint.stages.exposure import CompensateExposure
 from vidinpaint.stages.finish import Finish
 from vidinpaint.stages.flicker import ReduceFlicker
 from vidinpaint.stages.flow import EstimateFlow
@@ -16,7 +16,7 @@ from vidinpaint.stages.reference_frames import CompleteReferenceFrames
 from vidinpaint.stages.resting import PropagateAtRest
 from vidinpaint.stages.scan import Scan
 from vidinpaint.stages.sequences import CHECK_AND_WRITE, CROP
-from vidinpaint.stages.shadows import FindShadows, IncludeShadows, LiftShadow
+from vidinpaint.stages.shadows import FindShadows, IncludeShadows, LiftShadow, MatchExposureOnce
 from vidinpaint.stages.thin_parts import WeighThinParts
 from vidinpaint.stages.things_behind import ShowThingsBehind
 
@@ -33,7 +33,7 @@ graph = Graph(
     shadows=FindShadows(),
     mask=IncludeShadows(),
     **CROP,
-    exposure=MatchExposure(),
+    exposure=MatchExposureOnce(),
     compensated=CompensateExposure(),
     at_rest=PropagateAtRest(),
     flow=EstimateFlow(),

@@ -30,9 +30,13 @@ def is_unsteady(masks: Masks, frames: Sequence[int], grey: ReadGrey, motion: Mot
 
     The jump is in pixels of the small pictures; the ratio is that to how far the masks before and after differ.
     """
-    measured = [_jump(masks.read(frame - 1, frame + 2), frame, grey, motion) for frame in frames]
-    found = np.array([one for one in measured if one])
-    return bool(len(found) and (np.median(found, axis=0) >= (MIN_JUMP, MIN_RATIO, MIN_OVERLAP)).all())
+    least = np.array([MIN_JUMP, MIN_RATIO, MIN_OVERLAP])
+    found: list[tuple[float, float, float]] = []
+    for frame in [*frames[::2], *frames[1::2]]:
+        found += filter(None, [_jump(masks.read(frame - 1, frame + 2), frame, grey, motion)])
+        if 2 * len(found) >= len(frames) and (np.max(found, axis=0) < least).any():
+            return False  # in half of the frames, spread over the clip
+    return bool(found and (np.median(found, axis=0) >= least).all())
 
 
 def _jump(masks: np.ndarray, frame: int, grey: ReadGrey, motion: Motion) -> tuple[float, float, float] | None:

@@ -17,16 +17,18 @@ from vidinpaint.masks.fit import MaskFit
 from vidinpaint.numerics.channels import channel_min
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import in_threads, one_opencv_thread
+from vidinpaint.propagation.exposure import Levels
 from vidinpaint.propagation.propagate import STRICT, propagate_once
 from vidinpaint.propagation.resting import propagate_at_rest
 from vidinpaint.propagation.shadows.darkened import shadows
 from vidinpaint.propagation.shadows.gain import shadow_gain
 from vidinpaint.propagation.shadows.lifting import lifted_share
 from vidinpaint.propagation.things_beside import ThingsBeside, apart
-from vidinpaint.stages.exposure import exposure_of
+from vidinpaint.stages.exposure import MatchExposure, exposure_of
 from vidinpaint.video.pixels.colour import downscaled_rgb, rgb_from_planes
 
 SIZE = 320  # longer side, in pixels, of the frames that are compared: shadows are large and soft
+FLOW = Dis(sparse=True)
 ROUNDS = 2  # the second one follows long shadows, and no longer takes parts of them for background
 FEW = 0.002  # of the masks; where no more is found near the limit of the reach, no shadow goes on beyond it
 MAX_ISLAND = 0.0005  # of the frame; smaller known areas in a mask show hardly any background
@@ -37,12 +39,14 @@ IN_SHADOW, MARGIN = 0.985, 2  # gain below which a shadow is removed, and small 
 class Shadows(NamedTuple):
     """Of the frames that a window reads.
 
-    mask  bool (T, H, W): the object, and what is removed with it
-    gain  float32 (T, h, w, 3) of its shadow in downscaled frames, see `shadow_gain`. Default: None, not known
+    mask      bool (T, H, W): the object, and what is removed with it
+    gain      float32 (T, h, w, 3) of its shadow in downscaled frames, see `shadow_gain`. Default: None, not known
+    exposure  of the frames. Default: None, not measured
     """
 
     mask: np.ndarray
     gain: np.ndarray | None = None
+    exposure: Levels | None = None
 
 
 @dataclass(frozen=True)
@@ -75,14 +79,17 @@ class FindShadows(Settings):
         size = max(1, round(clip.width * scale)), max(1, round(clip.height * scale))
         with one_opencv_thread():
             small = in_threads(lambda t: downscaled_rgb(clip, t, object_mask[t], size), range(len(clip)))
-            frames = exposure_of(clip, object_mask).level(np.stack([pixels for pixels, _ in small]))
+            exposure = exposure_of(clip, object_mask)
+            frames = exposure.level(np.stack([pixels for pixels, _ in small]))
             masks = np.stack([share < ALL_KNOWN for _, share in small])
-            found, gain = _found(frames, masks, round(self.reach * size[1]), has_shadow, ground_only, mask_fit.tracked)
+            found, gain, _ = _found(
+                frames, masks, round(self.reach * size[1]), has_shadow, ground_only, mask_fit.tracked
+            )
         shape = clip.width, clip.height
-        both = zip(object_mask, found)
-        return Shadows(
-            np.stack(in_threads(lambda one: _without_islands(one[0] | _enlarged(one[1], shape)), both)), gain
+        masks = np.stack(
+            in_threads(lambda t: _without_islands(object_mask[t] | _enlarged(found[t], shape)), range(len(clip)))
         )
+        return Shadows(masks, gain, exposure)
 
 
 @dataclass(frozen=True)
@@ -94,6 +101,14 @@ class IncludeShadows:
 
     def __call__(self, shadows: Shadows) -> np.ndarray:
         return shadows.mask
+
+
+@dataclass(frozen=True)
+class MatchExposureOnce(MatchExposure):
+    """Measures how brightness and white balance change from frame to frame, unless the search for shadows has."""
+
+    def __call__(self, clip: Clip, mask: np.ndarray, crop_mask: np.ndarray, shadows: Shadows) -> Levels:  # type: ignore[override]
+        return shadows.exposure if self.on and shadows.exposure else super().__call__(clip, mask, crop_mask)
 
 
 @dataclass(frozen=True)
@@ -135,7 +150,7 @@ def _found(
     """What belongs to the masks bool (T, h, w), up to `reach` pixels from them, and in a second round from that."""
     found, around, gain = np.zeros_like(masks), None, None
     searched = _lower_parts(masks) if ground_only and not tracked else np.ones_like(masks)
-    passing = passing_by(flow_around(Dis(sparse=True), frames, masks), masks)
+    passing = passing_by(flow_around(FLOW, frames, masks), masks)
     others = apart(passing, masks)  # the rest is the object's own shadow
     for number in range(ROUNDS):
         joined = masks | found
@@ -145,7 +160,7 @@ def _found(
         propagate_at_rest(pixels, unknown)
         missing = unknown & ~joined & searched  # what is under the masks is not compared
         if missing.any():
-            around = around or flow_around(Dis(), pixels, unknown)  # without the shadow, which moves with the object
+            around = around or flow_around(FLOW, pixels, unknown)  # without the shadow, which moves with the object
             flow = background_flow(around, unknown)
             propagate_once(pixels, missing, flow, STRICT, doubted=unknown)
             if has_shadow and not number:

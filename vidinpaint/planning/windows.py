@@ -43,7 +43,8 @@ class WindowSettings(Settings):
     memory: float = setting(
         0.0,
         "Limit for the frames and crops of a window, in 1e6 bytes; 0: a sixth of the machine's, 1600 to 4000, halved"
-        " until it fits into two thirds of what is free when the clip is planned.",
+        " until it fits into two thirds of what is free when the clip is planned; for large frames at most 2000, unless"
+        " windows would have fewer than 24 frames.",
         low=0, unit="megabytes",
     )  # fmt: skip
 

@@ -50,6 +50,15 @@ def test_there_is_no_gain(why: str) -> None:
     assert shadow_gain(GROUND * soft(shadows, (gain, gain, gain)), masks, AT_REST, REACH) is None
 
 
+def test_a_soft_shadow_around_a_black_one_is_no_gain() -> None:
+    """As under a car: that is found by comparing frames, and inpainted."""
+    masks = ellipses(40, 50, [14] * T, 16)
+    frames = GROUND * soft(STEADY, (0.6, 0.6, 0.6))
+    assert shadow_gain(frames, masks, AT_REST, REACH) is not None
+    frames[dilate(masks, 2)] *= 0.1
+    assert shadow_gain(frames, masks, AT_REST, REACH) is None
+
+
 def test_inpainted_pixels_are_kept_where_they_show_the_ground() -> None:
     truth, ground, objects = GROUND[:1], np.ones((1, H, W), bool), np.zeros((1, H, W), bool)
     inpainted = truth.copy()

@@ -2,11 +2,15 @@
 
 import numpy as np
 
+from vidinpaint.numerics.channels import channel_mean
+from vidinpaint.numerics.morphology import distance_outside
 from vidinpaint.propagation.shadows.ground_changes import ground_changes
 from vidinpaint.propagation.shadows.outline import outline_shadow
 from vidinpaint.propagation.shadows.steady import steady_shadow
 
 DARKEST, FAINTEST = 0.35, 0.88  # gain in the middle of a shadow; a darker one leaves too little of the ground
+NEAR, FAR, MIN_CONTACT = (0, 3), (8, 14), 0.6
+"""Pixels from the masks. Where it stays darker than this near them, as under a car, the shadow is more than a gain."""
 
 
 def shadow_gain(frames: np.ndarray, masks: np.ndarray, forward: np.ndarray, reach: int) -> np.ndarray | None:
@@ -24,6 +28,16 @@ def shadow_gain(frames: np.ndarray, masks: np.ndarray, forward: np.ndarray, reac
     best = min(models, key=lambda model: float(changes.cost(model.expected).sum()))
     if not (DARKEST < np.exp(best.darkest) < FAINTEST and changes.follow(best.expected)):
         return None
-    return np.stack(
+    gain = np.stack(
         [np.exp(best.in_frame(t)) if mask.any() else np.ones_like(frames[t]) for t, mask in enumerate(masks)]
     )
+    contact = [_contact(channel_mean(frame / own), mask) for frame, own, mask in zip(frames, gain, masks) if mask.any()]
+    return gain if np.median(contact) > MIN_CONTACT else None
+
+
+def _contact(brightness: np.ndarray, mask: np.ndarray) -> float:
+    """The brightness (H, W) right beside the lowest quarter of a mask, relative to that farther away."""
+    rows, distance = np.flatnonzero(mask.any(1)), distance_outside(~mask)
+    distance[: (rows[0] + 3 * rows[-1]) // 4] = 0
+    near, far = (brightness[(distance > least) & (distance <= most)] for least, most in (NEAR, FAR))
+    return float(np.quantile(near, 0.25) / max(np.quantile(far, 0.25), 1e-3)) if len(near) and len(far) else 1.0

@@ -20,8 +20,8 @@ NOISE, OUTLIER = 0.015, 3.0  # deviation of a logarithm on even ground, and how 
 MIN_CHANGE = 0.02  # of a logarithm, from which on a point counts as entering or leaving a shadow
 MIN_POINTS = 10  # of such points, in a frame that can tell
 MIN_EXPLAINED, MIN_EXPLAINED_IN_FRAME = 0.45, 0.2
-"""Share of their change that a shadow explains, in all frames and in nine of ten. In all frames, it was 0.5 to 0.85 for
-eight shadows of the right kind, and at most 0.28 in nine clips without one."""
+"""Share of their change that a shadow explains, in all frames and in three of four. In all frames, it was 0.49 to 0.96
+for 35 of 38 such shadows, and at most 0.28 in 20 clips without one."""
 
 
 class GroundChanges(NamedTuple):
@@ -55,7 +55,7 @@ class GroundChanges(NamedTuple):
         if not telling.any():
             return False
         without, left = (np.bincount(frame, self.cost(each)[crossing])[telling] for each in (0.0, expected))
-        in_most = np.quantile(1 - left / np.maximum(without, 1e-9), 0.1)
+        in_most = np.quantile(1 - left / np.maximum(without, 1e-9), 0.25)
         return bool(left.sum() < (1 - MIN_EXPLAINED) * without.sum() and in_most > MIN_EXPLAINED_IN_FRAME)
 
 

@@ -53,7 +53,7 @@ class Follower:
         """The mask of the frame before, moved along the optical flow."""
         if not self._mask.any():
             return self._mask
-        flow = Dis(sparse=True).between(view.grey, self._view.grey)
+        flow = Dis().between(view.grey, self._view.grey)
         carried = warped(self._mask, flow, cv2.BORDER_CONSTANT)
         if area(carried) >= LEAST_AREA:
             self._note_others(view, flow, carried > 0.5)

@@ -30,9 +30,8 @@ U2NETP = Weights(
     bundled=True,
 )
 
-VIEWS = ((0.05, 192), (0.15, 320), (0.35, 192))
-"""The margin around the box, relative to its sides, and the pixels to which that picture is scaled, both ways. Each
-margin at both scales takes 2.4 times as long, for a region similarity of 0.712 in place of 0.707 in 27 boxes."""
+SIDES = (192, 320)  # pixels to which the picture in the box is scaled, both ways
+MARGINS = (0.05, 0.15, 0.35)  # around the box, relative to its sides
 SHARPNESS = 4  # power of the fit to the box with which a view counts
 LEAST_FIT = 1e-3
 SMALL_PART = 0.05  # relative to the largest part: smaller ones do not count when the fit is measured
@@ -67,10 +66,11 @@ class ObjectInBox:
     def _outstanding(self, picture: np.ndarray, box: Box) -> np.ndarray:
         """float32 (box.height, box.width), 0 to 1: what stands out, by all views of the box."""
         total, weights = np.zeros((box.height, box.width), np.float32), 0.0
-        for margin, side in VIEWS:
-            found = self._view(picture, box, margin, side)
-            weight = _fit(found > 0.5) ** SHARPNESS + LEAST_FIT
-            total, weights = total + np.float32(weight) * found, weights + weight
+        for margin in MARGINS:
+            for side in SIDES:
+                found = self._view(picture, box, margin, side)
+                weight = _fit(found > 0.5) ** SHARPNESS + LEAST_FIT
+                total, weights = total + np.float32(weight) * found, weights + weight
         return total / np.float32(weights)
 
     def _view(self, picture: np.ndarray, box: Box, margin: float, side: int) -> np.ndarray:

@@ -154,6 +154,20 @@ def test_memory_bounds_the_windows() -> None:
     assert max(map(len, bounded)) - min(map(len, bounded)) <= 1
 
 
+@pytest.mark.parametrize(("side", "lengths"), [(400, range(31, 60)), (660, range(24, 31))])
+def test_frugal_windows_take_less_memory_but_keep_24_frames(side: int, lengths: range) -> None:
+    masks, settings = (
+        Masks({frame: (Box(500, 40, side // 2, side),) for frame in range(240)}),
+        WindowSettings(memory=8000),
+    )
+    usual, frugal = (
+        make_windows([(0, 240)], masks, 1920, 1080, 3_110_400, settings, large=True, frugal=each)
+        for each in (False, True)
+    )
+    assert max(map(len, frugal)) in lengths
+    assert max(map(len, usual)) > max(map(len, frugal))
+
+
 def test_windows_without_masks_keep_to_the_memory() -> None:
     windows = make_windows([(0, 100)], Masks({}), 7680, 4320, 49_766_400, WindowSettings())
     assert max(map(len, windows)) * 4 * 49_766_400 <= 1200e6 * 4

@@ -80,6 +80,14 @@ def test_what_only_the_shadow_has_seen_stays() -> None:
     assert psnr(result, truth, inside) > psnr(given, truth, inside) + 6
 
 
+def test_a_part_that_tracking_has_missed_is_not_taken_for_ground_in_the_shadow() -> None:
+    truth = pan(T, H, W, 1.0) * np.float32(0.6) + np.float32(0.2)
+    masks, foot = ellipses(40, 50, [14] * T, 16), ellipses(42, 67, [3] * T, 5)
+    given = np.where((masks | foot)[..., None], (1, 0, 0), truth * soft(STEADY, (0.6, 0.6, 0.6)))
+    result = vidinpaint.inpaint(np.rint(255 * given).astype(np.uint8), masks, settings=["mask_fit.tracked=true"]) / 255
+    assert psnr(result, truth, foot & ~masks) > 25
+
+
 def test_a_shot_of_one_frame_has_nothing_to_compare() -> None:
     frame = np.rint(255 * GROUND[:1]).astype(np.uint8)
     result = vidinpaint.inpaint(frame, MASKS[:1], shadows=True, config="preview")

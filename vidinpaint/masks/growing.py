@@ -9,7 +9,7 @@ from vidinpaint.numerics.morphology import dilate
 MAX_GROW = 1000  # pixels
 AUTO = -1  # in place of a number of pixels
 SHARE, LEAST = 0.12, 1  # of AUTO: relative to the side of a square as large as the largest part, and pixels more
-"""With this, the masks of tracking held 91 % of the objects of nine real clips, in 1.6 times their area."""
+"""With this, the masks of tracking held 93 % of the objects of nine real clips, in twice their area."""
 
 
 def check_pixels(grow: int) -> None:

@@ -40,11 +40,13 @@ class Shadows(NamedTuple):
     """Of the frames that a window reads.
 
     mask      bool (T, H, W): the object, and what is removed with it
+    opaque    bool (T, H, W): the part of it through which no ground shows
     gain      float32 (T, h, w, 3) of its shadow in downscaled frames, see `shadow_gain`. Default: None, not known
     exposure  of the frames. Default: None, not measured
     """
 
     mask: np.ndarray
+    opaque: np.ndarray
     gain: np.ndarray | None = None
     exposure: Levels | None = None
 
@@ -74,7 +76,7 @@ class FindShadows(Settings):
         ground_only = self.when != "always"
         has_shadow = mask_fit.follows if self.when == "auto" else self.when != "never"
         if not (has_shadow or mask_fit.tracked) or len(clip) < 2 or not object_mask.any():
-            return Shadows(object_mask)
+            return Shadows(object_mask, object_mask)
         scale = min(1.0, SIZE / max(clip.width, clip.height))
         size = max(1, round(clip.width * scale)), max(1, round(clip.height * scale))
         with one_opencv_thread():
@@ -82,14 +84,11 @@ class FindShadows(Settings):
             exposure = exposure_of(clip, object_mask)
             frames = exposure.level(np.stack([pixels for pixels, _ in small]))
             masks = np.stack([share < ALL_KNOWN for _, share in small])
-            found, gain, _ = _found(
-                frames, masks, round(self.reach * size[1]), has_shadow, ground_only, mask_fit.tracked
-            )
-        shape = clip.width, clip.height
-        masks = np.stack(
-            in_threads(lambda t: _without_islands(object_mask[t] | _enlarged(found[t], shape)), range(len(clip)))
-        )
-        return Shadows(masks, gain, exposure)
+            found, gain = _found(frames, masks, round(self.reach * size[1]), has_shadow, ground_only, mask_fit.tracked)
+        opaque = _extended(object_mask, found)
+        if gain is None:
+            return Shadows(opaque, opaque, exposure=exposure)
+        return Shadows(_extended(opaque, dilate(channel_min(gain) < IN_SHADOW, MARGIN)), opaque, gain, exposure)
 
 
 @dataclass(frozen=True)
@@ -118,12 +117,10 @@ class LiftShadow:
     name: ClassVar[str] = "lift_shadow"
     phase: ClassVar[Phase] = "compute"
 
-    def __call__(
-        self, clip: Clip, object_mask: np.ndarray, shadows: Shadows, crop: Box, window: Window, with_grain: Canvas
-    ) -> Canvas:
+    def __call__(self, clip: Clip, shadows: Shadows, crop: Box, window: Window, with_grain: Canvas) -> Canvas:
         if shadows.gain is None:
             return with_grain
-        objects, gains = object_mask[window.owned][:, *crop.slices], shadows.gain[window.owned]
+        objects, gains = shadows.opaque[window.owned][:, *crop.slices], shadows.gain[window.owned]
         frames = rgb_from_planes(clip.cut(window.start, window.stop), crop, objects)
         for frame, gain in zip(frames, gains):
             np.minimum(frame / cv2.resize(gain, (clip.width, clip.height))[crop.slices], 1, out=frame)
@@ -146,8 +143,11 @@ def _lower_parts(masks: np.ndarray) -> np.ndarray:
 
 def _found(
     frames: np.ndarray, masks: np.ndarray, reach: int, has_shadow: bool, ground_only: bool, tracked: bool
-) -> Shadows:
-    """What belongs to the masks bool (T, h, w), up to `reach` pixels from them, and in a second round from that."""
+) -> tuple[np.ndarray, np.ndarray | None]:
+    """bool (T, h, w): what belongs to the masks, up to `reach` pixels from them, and in a second round from that.
+
+    A shadow whose gain can be told is not among it; that gain is returned, too, or None.
+    """
     found, around, gain = np.zeros_like(masks), None, None
     searched = _lower_parts(masks) if ground_only and not tracked else np.ones_like(masks)
     passing = passing_by(flow_around(FLOW, frames, masks), masks)
@@ -166,7 +166,7 @@ def _found(
             if has_shadow and not number:
                 gain = shadow_gain(frames, masks, flow.forward, ROUNDS * reach)
         seen = near & searched & ~joined & ~others & ~missing
-        things = ThingsBeside(frames, pixels, joined, seen)
+        things = ThingsBeside(frames if gain is None else frames / gain, pixels, joined, seen)
         if has_shadow and gain is None:
             dark = shadows(frames, pixels, joined, seen, things.others()) & ~others
             found |= dark & _lower_parts(joined) if ground_only else dark
@@ -174,7 +174,13 @@ def _found(
             found |= things.missed_parts() & ~passing & ~others
         if np.count_nonzero(found & ~dilate(joined, reach * 3 // 4)) <= FEW * np.count_nonzero(masks):
             break
-    return Shadows(found if gain is None else found | dilate(channel_min(gain) < IN_SHADOW, MARGIN), gain)
+    return found, gain
+
+
+def _extended(masks: np.ndarray, small: np.ndarray) -> np.ndarray:
+    """Masks bool (T, H, W), and what others bool (T, h, w) mark in the downscaled frames."""
+    size = masks.shape[2], masks.shape[1]
+    return np.stack(in_threads(lambda one: _without_islands(one[0] | _enlarged(one[1], size)), zip(masks, small)))
 
 
 def _without_islands(mask: np.ndarray) -> np.ndarray:

@@ -34,6 +34,7 @@ FEW = 0.002  # of the masks; where no more is found near the limit of the reach,
 MAX_ISLAND = 0.0005  # of the frame; smaller known areas in a mask show hardly any background
 ALL_KNOWN = 0.99  # known share from which on a small pixel holds nothing of the object
 IN_SHADOW, MARGIN = 0.985, 2  # gain below which a shadow is removed, and small pixels around it
+MISSED = 8  # small pixels beside tracked masks in which a shadow may hide a part that they have missed
 
 
 class Shadows(NamedTuple):
@@ -85,10 +86,12 @@ class FindShadows(Settings):
             frames = exposure.level(np.stack([pixels for pixels, _ in small]))
             masks = np.stack([share < ALL_KNOWN for _, share in small])
             found, gain = _found(frames, masks, round(self.reach * size[1]), has_shadow, ground_only, mask_fit.tracked)
-        opaque = _extended(object_mask, found)
         if gain is None:
+            opaque = _extended(object_mask, found)
             return Shadows(opaque, opaque, exposure=exposure)
-        return Shadows(_extended(opaque, dilate(channel_min(gain) < IN_SHADOW, MARGIN)), opaque, gain, exposure)
+        shadow = dilate(channel_min(gain) < IN_SHADOW, MARGIN)
+        opaque = _extended(object_mask, found | shadow & dilate(masks, MISSED) if mask_fit.tracked else found)
+        return Shadows(_extended(opaque, shadow), opaque, gain, exposure)
 
 
 @dataclass(frozen=True)
@@ -166,7 +169,7 @@ def _found(
             if has_shadow and not number:
                 gain = shadow_gain(frames, masks, flow.forward, ROUNDS * reach)
         seen = near & searched & ~joined & ~others & ~missing
-        things = ThingsBeside(frames if gain is None else frames / gain, pixels, joined, seen)
+        things = ThingsBeside(frames, pixels, joined, seen)
         if has_shadow and gain is None:
             dark = shadows(frames, pixels, joined, seen, things.others()) & ~others
             found |= dark & _lower_parts(joined) if ground_only else dark

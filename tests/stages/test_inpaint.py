@@ -1,6 +1,7 @@
 """How pixels that no frame of a window shows are inpainted, and their source in the canvas."""
 
 from fractions import Fraction
+from types import SimpleNamespace
 
 import numpy as np
 import pytest
@@ -30,12 +31,18 @@ SCENE = texture(H, W)
 
 
 def inpainted(
-    stage: Inpaint, columns: int, shot_frames: list[ShotFrame], thin: bool = False, follows: bool = False, more: int = 0
+    stage: Inpaint,
+    columns: int,
+    shot_frames: list[ShotFrame],
+    thin: bool = False,
+    follows: bool = False,
+    more: int = 0,
+    planned: float = 1.0,
 ) -> Canvas:
     """Four static frames with a mask 16 pixels wide, of which `columns` were propagated; the rest is inpainted.
 
     thin: whether the mask counts as a thin one, such as letters. follows: whether it follows an object. more:
-    frames that another window inpaints in the same shot.
+    frames that another window inpaints in the same shot. planned: the share of the mask that is the clip's own.
     """
     source = np.where(MASK, np.uint8(Source.UNFILLED), np.uint8(Source.ORIGINAL))
     source[20:36, 24 : 24 + columns] = Source.PROPAGATED
@@ -55,7 +62,8 @@ def inpainted(
     others = (Window(1, 0, T, T + more, 0, T + more, window.crops),) if more else ()
     plan = Plan(np.arange(T + more), Fraction(1, 25), ((0, T + more),), (window, *others))
     masks, fit, crop = np.repeat(MASK[None], T, 0), MaskFit(follows), Box(0, 0, W, H)
-    return stage(clip, masks, fit, crop, plan, window, canvas, static, references)
+    of_clip = SimpleNamespace(share=lambda frame: planned * MASK.mean())
+    return stage(clip, masks, of_clip, fit, crop, plan, window, canvas, static, references)
 
 
 def test_pixels_from_reference_frames_count_as_propagated() -> None:
@@ -78,6 +86,7 @@ def test_a_shadow_that_the_masks_of_the_window_cover_is_not_taken_from_reference
     frames = [ShotFrame.of(1, in_shadow, np.zeros_like(MASK))]
     assert (inpainted(Inpaint(), 0, frames).source[:, MASK] == Source.PROPAGATED).all()
     assert (inpainted(Inpaint(), 0, frames, follows=True, more=3).source[:, MASK] == Source.PROPAGATED).all()
+    assert (inpainted(Inpaint(), 0, frames, planned=0.5).source[:, MASK] == Source.SYNTHESISED).all()
     result = inpainted(Inpaint(), 0, frames, follows=True)
     assert (result.source[:, MASK] == Source.SYNTHESISED).all()
     assert result.pixels[:, MASK].mean() > 0.8 * SCENE[MASK].mean()

@@ -59,12 +59,18 @@ def _below(mask: np.ndarray) -> np.ndarray:
     return np.asarray(cv2.dilate(mask.astype(np.uint8), np.ones((UNDER + 1, 1), np.uint8), anchor=(0, UNDER)) > 0)
 
 
+def lowest_quarter(mask: np.ndarray) -> int:
+    """The row at which the lowest quarter of a mask begins; bool (H, W), not empty."""
+    rows = np.flatnonzero(mask.any(1))
+    return int(rows[0] + 3 * rows[-1]) // 4
+
+
 def _umbra(frame: np.ndarray, mask: np.ndarray) -> np.ndarray:
     """bool (H, W): what lies right under an object's lowest quarter, and is much darker than the rest of the frame."""
-    rows, brightness, result = np.flatnonzero(mask.any(1)), channel_mean(frame), np.zeros_like(mask)
-    if len(rows) and not mask.all():
+    brightness, result = channel_mean(frame), np.zeros_like(mask)
+    if mask.any() and not mask.all():
         dark = brightness < MAX_UMBRA * brightness[~mask].mean()
-        lowest = slice((rows[0] + 3 * rows[-1]) // 4, None)
+        lowest = slice(lowest_quarter(mask), None)
         result[lowest] = (_below(mask) & ~mask & dark)[lowest]
     return result
 

@@ -4,6 +4,7 @@ import numpy as np
 
 from vidinpaint.numerics.channels import channel_mean
 from vidinpaint.numerics.morphology import distance_outside
+from vidinpaint.propagation.shadows.darkened import lowest_quarter
 from vidinpaint.propagation.shadows.ground_changes import ground_changes
 from vidinpaint.propagation.shadows.outline import outline_shadow
 from vidinpaint.propagation.shadows.steady import steady_shadow
@@ -37,7 +38,7 @@ def shadow_gain(frames: np.ndarray, masks: np.ndarray, forward: np.ndarray, reac
 
 def _contact(brightness: np.ndarray, mask: np.ndarray) -> float:
     """The brightness (H, W) right beside the lowest quarter of a mask, relative to that farther away."""
-    rows, distance = np.flatnonzero(mask.any(1)), distance_outside(~mask)
-    distance[: (rows[0] + 3 * rows[-1]) // 4] = 0
+    distance = distance_outside(~mask)
+    distance[: lowest_quarter(mask)] = 0
     near, far = (brightness[(distance > least) & (distance <= most)] for least, most in (NEAR, FAR))
     return float(np.quantile(near, 0.25) / max(np.quantile(far, 0.25), 1e-3)) if len(near) and len(far) else 1.0

@@ -11,8 +11,11 @@ import numpy as np
 
 from vidinpaint.flow.consistency import forward_backward_error
 from vidinpaint.flow.interface import FlowMethod
+from vidinpaint.flow.unreliable_flow import NEAR
 from vidinpaint.numerics.channels import channel_mean
+from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.median import median
+from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.resampling import warped
 from vidinpaint.numerics.threads import in_threads
 
@@ -27,14 +30,15 @@ MIN_SAMPLES = 11  # consistent samples that a pair needs for its median motion t
 
 
 def compensate_camera(
-    method: FlowMethod, frames: np.ndarray, known: np.ndarray, forward: np.ndarray, backward: np.ndarray
+    method: FlowMethod, frames: np.ndarray, masks: np.ndarray, forward: np.ndarray, backward: np.ndarray
 ) -> None:
     """Replace, in place, the pairs of flow float32 (T - 1, H, W, 2) that improve by camera compensation.
 
-    frames float32 (T, H, W, 3) in [0, 1] that flow was estimated on; known bool (T, H, W): where the cost is measured.
+    frames float32 (T, H, W, 3) in [0, 1] that flow was estimated on; masks bool (T, H, W), True = unknown.
     """
     if not len(forward):
         return
+    known = ~dilate(masks, NEAR)
     agreed = known[:-1] & (forward_backward_error(forward, backward) <= 1)
     disagreeing = 1 - agreed.sum((1, 2)) / np.maximum(known[:-1].sum((1, 2)), 1)
     own, camera = _camera(forward[:, ::GRID, ::GRID], agreed[:, ::GRID, ::GRID])
@@ -43,15 +47,18 @@ def compensate_camera(
     pairs = np.flatnonzero(doubtful & (np.abs(camera).max(1) > MIN_MOTION))
     if not len(pairs):
         return
-    moved = np.stack([frame for pair in pairs for frame in (frames[pair], _shifted(frames[pair + 1], camera[pair]))])
+    moved, moved_masks = (
+        np.stack([one for pair in pairs for one in (each[pair], _shifted(each[pair + 1], camera[pair]))])
+        for each in (frames, masks)
+    )
     wanted = np.arange(len(moved) - 1) % 2 == 0
-    ahead, behind = (flow[wanted] for flow in method.estimate(moved, wanted))
+    ahead, behind = (flow[wanted] for flow in method.estimate_around(moved, moved_masks, wanted))
     behind = np.stack([_shifted(flow, -camera[pair]) for flow, pair in zip(behind, pairs)])
     ahead += camera[pairs, None, None].astype(np.float32)
     behind -= camera[pairs, None, None].astype(np.float32)
     agreed_now = known[pairs] & (forward_backward_error(ahead, behind) <= 1)
     for k, pair in enumerate(pairs):
-        two = frames[pair], frames[pair + 1], known[pair]
+        two = frames[pair], push_pull(frames[pair + 1], ~masks[pair + 1]), known[pair]
         if _cost(*two, ahead[k], agreed_now[k]) < MAX_COST_RATIO * _cost(*two, forward[pair], agreed[pair]):
             forward[pair], backward[pair] = ahead[k], behind[k]
 
@@ -81,7 +88,7 @@ def _camera(flow: np.ndarray, agreed: np.ndarray) -> tuple[np.ndarray, np.ndarra
 
 
 def _shifted(picture: np.ndarray, shift: np.ndarray) -> np.ndarray:
-    """The picture (H, W, C) as seen by a camera that moved by (dx, dy); edge pixels are repeated outside."""
+    """The picture (H, W, ...) as seen by a camera that moved by (dx, dy); edge pixels are repeated outside."""
     height, width = picture.shape[:2]
     rows = np.clip(np.arange(height) + shift[1], 0, height - 1)
     columns = np.clip(np.arange(width) + shift[0], 0, width - 1)

@@ -1,4 +1,4 @@
-"""Flow for inpainting, in two passes: with the masks inpainted roughly, and again on a first result."""
+"""Flow for inpainting, in two passes: around the masks, and again on a first result."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
@@ -20,7 +20,7 @@ from vidinpaint.flow.static_pairs import static_pairs
 from vidinpaint.flow.trajectory_completion import NO_GUESS, join_sides
 from vidinpaint.flow.unreliable_flow import NEAR, unreliable_flow
 from vidinpaint.numerics.channels import lengths, pixels_where
-from vidinpaint.numerics.laplace import push_pull, smooth_interpolation
+from vidinpaint.numerics.laplace import smooth_interpolation
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import in_threads
 
@@ -84,11 +84,10 @@ def _without_choice(flow: FlowPair) -> FirstFlow:
 
 
 def flow_around(method: FlowMethod, frames: np.ndarray, masks: np.ndarray) -> FlowAround:
-    """Flow as estimated with the masks inpainted roughly; see `first_flow`."""
+    """Flow as estimated, without completion; see `first_flow`."""
     still = static_pairs(frames, masks)
-    inpainted = np.stack(in_threads(_inpaint_roughly, zip(frames, masks)))
-    forward, backward = method.estimate(inpainted, ~still)
-    compensate_camera(method, inpainted, ~dilate(masks, NEAR), forward, backward)
+    forward, backward = method.estimate_around(frames, masks, ~still)
+    compensate_camera(method, frames, masks, forward, backward)
     return FlowAround(forward, backward, still)
 
 
@@ -193,11 +192,6 @@ def _own_motion(
     np.subtract(planar_fields(planes_behind, height, width), behind, out=coming[1:])
     leaving[-1], coming[0] = coming[-1], leaving[0]
     return leaving, coming
-
-
-def _inpaint_roughly(masked: tuple[np.ndarray, np.ndarray]) -> np.ndarray:
-    frame, mask = masked
-    return push_pull(frame, ~mask) if mask.any() else frame
 
 
 def _grey_levels(frame: np.ndarray) -> np.ndarray:

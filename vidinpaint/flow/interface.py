@@ -5,6 +5,8 @@ from abc import ABC, abstractmethod
 import numpy as np
 
 from vidinpaint.core.settings import Settings
+from vidinpaint.numerics.laplace import push_pull
+from vidinpaint.numerics.threads import in_threads
 
 
 class FlowMethod(Settings, ABC):
@@ -14,9 +16,18 @@ class FlowMethod(Settings, ABC):
     def estimate(self, frames: np.ndarray, wanted: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
         """Flow forward and backward, each float32 (T - 1, H, W, 2) as (dx, dy) in pixels.
 
-        frames float32 (T, H, W, 3) RGB in [0, 1], inpainted roughly under the masks; wanted bool (T - 1,): pairs to
-        estimate, the flow of the others stays zero. The flow of a pair must not depend on the other pairs.
+        frames float32 (T, H, W, 3) RGB in [0, 1]; wanted bool (T - 1,): pairs to estimate, the flow of the others stays
+        zero. The flow of a pair must not depend on the other pairs.
         """
+
+    def estimate_around(
+        self, frames: np.ndarray, masks: np.ndarray, wanted: np.ndarray
+    ) -> tuple[np.ndarray, np.ndarray]:
+        """As `estimate`, for frames of which the masked pixels, bool (T, H, W), are unknown and must not count.
+
+        The flow is right only beside the masks. By default it is estimated with the masks inpainted roughly.
+        """
+        return self.estimate(np.stack(in_threads(lambda t: push_pull(frames[t], ~masks[t]), range(len(masks)))), wanted)
 
     def for_downscaled(self, times: int) -> "FlowMethod":
         """The method for frames halved `times` times, with settings that keep its flow as exact as possible there."""

@@ -32,6 +32,13 @@ kernel = numba.njit(**_OPTIONS | _VIEWS)
 inner = numba.njit(**_OPTIONS | _VIEWS | {"no_cpython_wrapper": True, "forceinline": True})
 """Decorator of a function that only kernels call, of which it becomes a part. It must not return arrays."""
 
+_REORDERED = {"fastmath": {"reassoc", "contract"}}
+vector_kernel = numba.njit(**_OPTIONS | _VIEWS | _REORDERED)
+"""As `kernel`, but sums may be reordered, which vector instructions need: processors differ in the rounding."""
+
+vector_inner = numba.njit(**_OPTIONS | _VIEWS | _REORDERED | {"no_cpython_wrapper": True, "forceinline": True})
+"""As `inner`, for a `vector_kernel`."""
+
 allocating_kernel = numba.njit(**_OPTIONS)
 """Decorator of a kernel that allocates or returns arrays, or asks for the sum, minimum ... of one: slower where it
 takes many views."""

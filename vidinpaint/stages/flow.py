@@ -42,7 +42,7 @@ class EstimateFlow(Settings):
     settings of each flow method by its name.
     """
 
-    method: str = setting("dis", "Flow method, or auto: RAFT if good weights are installed, otherwise DIS.")
+    method: str = setting("masked_dis", "Flow method, or auto: RAFT if good weights are installed, else masked_dis.")
     longest: int = setting(
         LONGEST, "Longer side of a frame above which flow is estimated on downscaled frames.", low=64, unit="pixels"
     )

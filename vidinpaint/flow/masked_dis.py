@@ -1,0 +1,97 @@
+"""Dense inverse search that leaves out the masked pixels: the default, without weights.
+
+Other methods see a mask as a smooth thing that moves with the mask, so that their flow is wrong for a dozen pixels
+around it, and everywhere in a small crop. This one compares known pixels only (`inverse_search.py`), on every level of
+a pyramid, and continues the flow under the masks as it goes (`masked_refinement.py`).
+"""
+
+from dataclasses import dataclass, replace
+from typing import NamedTuple
+
+import cv2
+import numpy as np
+
+from vidinpaint.core.settings import setting
+from vidinpaint.flow.interface import FlowMethod
+from vidinpaint.flow.inverse_search import PATCH, Strips, searched
+from vidinpaint.flow.masked_refinement import refined
+from vidinpaint.numerics.laplace import push_pull
+from vidinpaint.numerics.threads import in_threads
+
+MIN_KNOWN = 0.3  # share of a downscaled pixel that must be known
+COARSEST = 32  # pixels of the longer side, about
+
+
+class _Level(NamedTuple):
+    """grey float32 (h, w) in 0..255, interpolated under the masks; known float32 (h, w), 1 or 0."""
+
+    grey: np.ndarray
+    known: np.ndarray
+
+
+@dataclass(frozen=True)
+class MaskedDis(FlowMethod):
+    """Dense inverse search that leaves out the masked pixels: no weights needed, the default."""
+
+    finest: int = setting(1, "Halvings of the frame for the finest estimate.", low=0, high=4)
+    stride: int = setting(3, "Distance between the patches that are matched.", low=1, high=PATCH, unit="pixels")
+    rounds: int = setting(5, "Rounds of variational refinement on each level.", low=0, high=50)
+
+    def for_downscaled(self, times: int) -> "MaskedDis":
+        """See `FlowMethod`."""
+        return replace(self, finest=max(0, self.finest - times))
+
+    def for_thin_masks(self) -> "MaskedDis":
+        """See `FlowMethod`."""
+        return replace(self, stride=max(self.stride, 5), rounds=min(self.rounds, 3))
+
+    def estimate(self, frames: np.ndarray, wanted: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
+        """See `FlowMethod`."""
+        return self.estimate_around(frames, np.zeros(frames.shape[:3], bool), wanted)
+
+    def estimate_around(
+        self, frames: np.ndarray, masks: np.ndarray, wanted: np.ndarray
+    ) -> tuple[np.ndarray, np.ndarray]:
+        """See `FlowMethod`."""
+        forward, backward = (np.zeros((len(wanted), *frames.shape[1:3], 2), np.float32) for _ in range(2))
+        pairs = np.flatnonzero(wanted).tolist()
+        used = sorted({t for pair in pairs for t in (pair, pair + 1)})
+        pyramids = dict(zip(used, in_threads(lambda t: _pyramid(frames[t], masks[t], self.finest), used)))
+
+        def both_ways(pair: int) -> None:
+            flows = self._between(pyramids[pair], pyramids[pair + 1])
+            forward[pair], backward[pair] = (_resized(flow, masks.shape[1:]) for flow in flows)
+
+        in_threads(both_ways, pairs)
+        return forward, backward
+
+    def _between(self, first: list[_Level], second: list[_Level]) -> list[np.ndarray]:
+        """Flow forward and backward, of the size of the finest level."""
+        flows = [np.zeros((1, 1, 2), np.float32)] * 2
+        for levels in zip(first, second):
+            strips = [Strips.of(*level) for level in levels]
+            for way, (one, other) in enumerate((levels, levels[::-1])):
+                flow = searched(strips[way], strips[1 - way], _resized(flows[way], one.grey.shape), self.stride)
+                flows[way] = refined(one.grey, other.grey, one.known, other.known, flow, self.rounds)
+        return flows
+
+
+def _pyramid(frame: np.ndarray, mask: np.ndarray, finest: int) -> list[_Level]:
+    """The levels of a frame float32 (H, W, 3) in [0, 1], coarsest first; pixels under the mask count for nothing."""
+    height, width = mask.shape
+    coarsest = min(round(np.log2(max(height, width) / COARSEST)), int(np.log2(min(height, width) / PATCH)))
+    grey = np.where(mask, np.float32(0), cv2.cvtColor(frame, cv2.COLOR_RGB2GRAY) * 255)
+    share, levels = (~mask).astype(np.float32), []
+    for halvings in range(finest, max(finest, coarsest) + 1):
+        size = max(PATCH, width >> halvings), max(PATCH, height >> halvings)
+        grey, share = (cv2.resize(each, size, interpolation=cv2.INTER_AREA) for each in (grey, share))
+        known = share > MIN_KNOWN
+        mean = push_pull((grey / np.maximum(share, MIN_KNOWN))[..., None], known)[..., 0]
+        levels.append(_Level(mean, known.astype(np.float32)))
+    return levels[::-1]
+
+
+def _resized(flow: np.ndarray, shape: tuple[int, ...]) -> np.ndarray:
+    """The flow float32 (h, w, 2) for pictures of another height and width."""
+    factors = np.diag([shape[1] / flow.shape[1], shape[0] / flow.shape[0]])
+    return np.asarray(cv2.resize(cv2.transform(flow, factors), (shape[1], shape[0])))

@@ -1,0 +1,102 @@
+"""Variational refinement of flow, with a data term only where both frames are known.
+
+The energy is that of Kroeger et al. 2016, Fast Optical Flow using Dense Inverse Search, section 2.3 (after Brox et al.
+2004): robust constancy of grey levels and of their gradients, and total variation of the flow. Under a mask only the
+last remains, which continues the flow with its edges. Pictures are held as one long row, with a border between their
+rows, so that every loop is compiled to vector instructions.
+"""
+
+import cv2
+import numpy as np
+
+from vidinpaint.numerics.kernels import vector_inner, vector_kernel
+from vidinpaint.numerics.resampling import warped
+
+SMOOTHNESS, GREY, GRADIENT = np.float32(20), np.float32(5), np.float32(10)  # weights of the terms
+SWEEPS = 10  # of relaxation, in each round; an even number
+OMEGA = np.float32(1.6)  # of over-relaxation
+FLAT, TINY = np.float32(0.01), np.float32(1e-6)  # added to squared gradients, and under square roots
+CROSS = cv2.getStructuringElement(cv2.MORPH_CROSS, (3, 3))
+ONE = np.float32(1)
+
+
+def refined(
+    first: np.ndarray, second: np.ndarray, known: np.ndarray, second_known: np.ndarray, flow: np.ndarray, rounds: int
+) -> np.ndarray:
+    """Flow float32 (H, W, 2) from `first` to `second` after `rounds` of reweighting; a new array.
+
+    first, second float32 (H, W) in 0..255; known, second_known float32 (H, W), 1 or 0.
+    """
+    height, width = first.shape
+    moved, moved_known = cv2.split(warped(cv2.merge([second, second_known]), flow))
+    mean, change = (first + moved) / 2, moved - first
+    across, down = _slopes(mean)
+    planes = (across, down, change, *_slopes(across), _slopes(down)[1], *_slopes(change))
+    planes += (cv2.erode(known * (moved_known > 0.99), CROSS), ONE, flow[..., 0], flow[..., 1])
+    given = np.zeros((len(planes), height + 2, width + 1), np.float32)
+    for padded, plane in zip(given, planes):
+        padded[1:-1, :-1] = plane
+    given = given.reshape(len(planes), -1)
+    result = given[-2:].copy()
+    _refine(given, np.zeros((7, given.shape[1]), np.float32), result, result.copy(), np.uint64(width + 1), rounds)
+    return cv2.merge(list(result.reshape(2, height + 2, width + 1)))[1:-1, :-1].copy()
+
+
+def _slopes(picture: np.ndarray) -> list[np.ndarray]:
+    """Differences over two pixels: with twice the slope, a step goes half of the way, which is safer."""
+    return [cv2.Sobel(picture, -1, x, 1 - x, ksize=1, borderType=cv2.BORDER_REPLICATE) for x in (1, 0)]
+
+
+@vector_kernel
+def _refine(given, system, flow, other, row, rounds):  # type: ignore[no-untyped-def]
+    """Refine flow (2, N) in place; system (7, N), other (2, N): room; row: entries from one row to the next."""
+    for _ in range(rounds):
+        _weigh_links(given[9], flow[0], flow[1], system[5], system[6], row)
+        _weigh_data(given, flow, system, row)
+        for sweep in range(SWEEPS):
+            _relax(system, flow, other, row, OMEGA if sweep else ONE)
+            flow, other = other, flow
+
+
+@vector_inner
+def _weigh_links(inside, u, v, right, below, row):  # type: ignore[no-untyped-def]
+    """Weights of the smoothness between each pixel and the next one across and down; 0 to the border."""
+    for k in range(row, np.uint64(len(u)) - row):
+        a, b = k + np.uint64(1), k + row
+        across, down = (u[a] - u[k]) ** 2 + (v[a] - v[k]) ** 2, (u[b] - u[k]) ** 2 + (v[b] - v[k]) ** 2
+        weight = SMOOTHNESS * inside[k] / np.sqrt(inside[a] * across + inside[b] * down + TINY)
+        right[k], below[k] = weight * inside[a], weight * inside[b]
+
+
+@vector_inner
+def _weigh_data(given, flow, system, row):  # type: ignore[no-untyped-def]
+    """system[:3]: the inverse of each pixel's symmetric matrix, with its links; system[3:5]: the right-hand side."""
+    x_, y_, t_, xx_, xy_, yy_, xt_, yt_, known = given[0], given[1], given[2], given[3], given[4], given[5], given[6], given[7], given[8]  # fmt: skip
+    for k in range(row, np.uint64(flow.shape[1]) - row):
+        x, y, t, xx, xy, yy, xt, yt = x_[k], y_[k], t_[k], xx_[k], xy_[k], yy_[k], xt_[k], yt_[k]
+        u, v = given[10, k], given[11, k]
+        du, dv = flow[0, k] - u, flow[1, k] - v
+        p, q, r = ONE / (x * x + y * y + FLAT), ONE / (xx * xx + xy * xy + FLAT), ONE / (xy * xy + yy * yy + FLAT)
+        p *= known[k] * GREY / np.sqrt(p * (t + x * du + y * dv) ** 2 + TINY)
+        both = known[k] * GRADIENT / np.sqrt(q * (xt + xx * du + xy * dv) ** 2 + r * (yt + xy * du + yy * dv) ** 2 + TINY)
+        q, r = q * both, r * both
+        a, c = p * x * x + q * xx * xx + r * xy * xy + FLAT, p * y * y + q * xy * xy + r * yy * yy + FLAT
+        b = p * x * y + q * xx * xy + r * xy * yy
+        system[3, k] = a * u + b * v - p * t * x - q * xx * xt - r * xy * yt
+        system[4, k] = b * u + c * v - p * t * y - q * xy * xt - r * yy * yt
+        links = system[5, k] + system[5, k - np.uint64(1)] + system[6, k] + system[6, k - row]
+        a, c = a + links, c + links
+        inverse = ONE / (a * c - b * b)
+        system[0, k], system[1, k], system[2, k] = c * inverse, -b * inverse, a * inverse
+
+
+@vector_inner
+def _relax(system, flow, older, row, omega):  # type: ignore[no-untyped-def]
+    """One sweep from `flow` into `older`: as over-relaxation of a chessboard's two colours, each done in every sweep."""
+    for k in range(row, np.uint64(flow.shape[1]) - row):
+        left, right, above, below = k - np.uint64(1), k + np.uint64(1), k - row, k + row
+        a, b, c, d = system[5, left], system[5, k], system[6, above], system[6, k]
+        u = system[3, k] + a * flow[0, left] + b * flow[0, right] + c * flow[0, above] + d * flow[0, below]
+        v = system[4, k] + a * flow[1, left] + b * flow[1, right] + c * flow[1, above] + d * flow[1, below]
+        older[0, k] += omega * (system[0, k] * u + system[1, k] * v - older[0, k])
+        older[1, k] += omega * (system[1, k] * u + system[2, k] * v - older[1, k])

@@ -58,8 +58,8 @@ def test_lists_the_inpainters_with_one_line_each() -> None:
 
 
 def test_a_class_without_the_interface_is_no_method() -> None:
-    assert [*registry.names("flow_methods")] == ["dis", "raft"]
-    with pytest.raises(SettingError, match=r"one of the flow methods.*'learned_completion'.*dis, raft"):
+    assert [*registry.names("flow_methods")] == ["dis", "masked_dis", "raft"]
+    with pytest.raises(SettingError, match=r"one of the flow methods.*'learned_completion'.*dis, masked_dis, raft"):
         registry.load("flow_methods", "learned_completion")
 
 

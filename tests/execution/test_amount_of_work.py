@@ -15,6 +15,7 @@ import pytest
 import vidinpaint
 from tests.scenes import box_masks, pan
 from vidinpaint.flow.dis import Dis
+from vidinpaint.flow.inverse_search import searched
 from vidinpaint.inpainters.interface import inpaint_array
 from vidinpaint.numerics.laplace import smooth_interpolation
 from vidinpaint.propagation.trace import find_candidates
@@ -30,7 +31,7 @@ WORK: dict[str, dict[str, int]] = {
         "converted to RGB": 672768, "flow": 26600, "interpolated": 23600, "synthesised": 3600, "traced": 70800,
     },
     "moving camera, shadows": {
-        "converted to RGB": 595968, "flow": 1792232, "interpolated": 74720, "synthesised": 9, "traced": 67115,
+        "converted to RGB": 595968, "flow": 949544, "interpolated": 75050, "synthesised": 9, "traced": 66160,
     },
 }  # fmt: skip
 """Pixels, by what is done with them."""
@@ -48,6 +49,7 @@ def count_calls(monkeypatch: pytest.MonkeyPatch, work: dict[str, list[int]]) -> 
 
     monkeypatch.setattr(Dis, "between", count("flow", Dis.between, lambda method, first, second: first.size))
     for name, function, pixels in (
+        ("flow", searched, lambda first, second, guess, stride: guess[..., 0].size),
         ("converted to RGB", rgb_from_planes, lambda clip, box, *_: len(clip) * box.area),
         ("traced", find_candidates, lambda pixels, unknown, mask_pixels, *_: len(mask_pixels)),
         ("interpolated", smooth_interpolation, lambda fields, unknown, *_: np.count_nonzero(unknown)),

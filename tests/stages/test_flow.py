@@ -12,7 +12,7 @@ from tests.scenes import pan
 from vidinpaint import inpaint
 from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.core.flow_pair import NOT_FOLLOWED
-from vidinpaint.flow.dis import Dis
+from vidinpaint.flow.masked_dis import MaskedDis
 from vidinpaint.masks.fit import MaskFit
 from vidinpaint.networks.raft import Raft as RaftNetwork
 from vidinpaint.stages.flow import EstimateFlow
@@ -36,7 +36,7 @@ def save_random_weights(folder: Path) -> Path:
 
 def test_without_weights_dis_is_selected_and_the_note_says_why(no_weights: Path) -> None:
     resolved = EstimateFlow(method="auto").resolved()
-    assert resolved["method"] == "dis"
+    assert resolved["method"] == "masked_dis"
     assert "DIS" in resolved["note"]
     assert "raft" in resolved["note"].lower()
 
@@ -53,7 +53,7 @@ def test_with_bundled_weights_alone_dis_is_selected_unless_they_are_requested(no
     (no_weights / "bundled").mkdir()
     save_random_weights(no_weights / "bundled")
     resolved = EstimateFlow(method="auto").resolved()
-    assert resolved["method"] == "dis"
+    assert resolved["method"] == "masked_dis"
     assert "gain nothing" in resolved["note"]
     resolved = EstimateFlow(method="auto", options={"raft": {"weights": "raft"}}).resolved()
     assert resolved["method"] == "raft"
@@ -64,7 +64,7 @@ def test_without_torch_dis_is_selected(no_weights: Path, monkeypatch: pytest.Mon
     save_random_weights(no_weights)
     monkeypatch.setattr("vidinpaint.weights.running.find_spec", lambda name: None)
     resolved = EstimateFlow(method="auto").resolved()
-    assert resolved["method"] == "dis"
+    assert resolved["method"] == "masked_dis"
     assert "torch" in resolved["note"]
 
 
@@ -78,7 +78,7 @@ def test_the_report_names_the_selected_method_and_why(no_weights: Path, installe
         cv2.imwrite(str(no_weights / "clip" / f"{number}.png"), frame)
     settings = ["flow.raft.iterations=1", "method.curation=false"]  # its network is gone, too
     report = inpaint(no_weights / "clip", "20,20,8,8", no_weights / "out", flow="auto", settings=settings)
-    assert report.settings["flow"]["method"] == ("raft" if installed else "dis")
+    assert report.settings["flow"]["method"] == ("raft" if installed else "masked_dis")
     assert sum(note.startswith("flow: RAFT" if installed else "flow: DIS") for note in report.notes) == 1
 
 
@@ -96,8 +96,10 @@ def test_beside_places_at_rest_motion_is_estimated_around_thin_masks_too() -> No
 def test_fewer_patches_are_matched_only_around_thin_masks_in_large_frames(
     monkeypatch: pytest.MonkeyPatch, height: int, rows: int, sparse: bool
 ) -> None:
-    used, between = set(), Dis.between
-    monkeypatch.setattr(Dis, "between", lambda self, *pair: used.add(self.sparse) or between(self, *pair))
+    used, around = set(), MaskedDis.estimate_around
+    monkeypatch.setattr(
+        MaskedDis, "estimate_around", lambda self, *clip: used.add(self.stride > 3) or around(self, *clip)
+    )
     world = cv2.resize(np.random.default_rng(0).random((20, 26, 3), np.float32), (208, 160))
     frames = np.stack([world[:, 4 * t : 4 * t + 192] for t in range(3)])
     source = np.full(frames.shape[:3], Source.ORIGINAL, np.uint8)

@@ -18,8 +18,8 @@ def best_method(weights: str = "") -> tuple[str, str, str]:
         require_torch()
         found = find("raft", weights, Raft.known_weights)
     except WeightsError as error:
-        return "dis", "", f"flow: DIS, because RAFT cannot run here: {error}"
+        return "masked_dis", "", f"flow: DIS, because RAFT cannot run here: {error}"
     if is_bundled(found) and not weights:
         reason = "only the bundled small weights of RAFT are installed, which gain nothing; see `vidinpaint models`"
-        return "dis", "", f"flow: DIS, because {reason}"
+        return "masked_dis", "", f"flow: DIS, because {reason}"
     return "raft", portable(found), f"flow: RAFT, because its weights are installed ({portable(found)})"

@@ -21,7 +21,7 @@ MIN_SIDE = 32  # pixels that OpenCV's pyramid needs
 
 @dataclass(frozen=True)
 class Dis(FlowMethod):
-    """Dense inverse search (OpenCV): no weights needed, the default."""
+    """Dense inverse search (OpenCV), on frames whose masks are inpainted roughly: no weights needed."""
 
     preset: str = setting("medium", "Accuracy; medium is the best.", choices=PRESETS)
     finest: int = setting(-1, "Halvings of the frame for the finest estimate; -1: as the preset.", low=-1, high=4)

@@ -16,6 +16,7 @@ from vidinpaint.flow.parallax import with_parallax
 from vidinpaint.flow.passing_things import passing_things
 from vidinpaint.flow.planar import planar_fields
 from vidinpaint.flow.reaching_out import reaching_out
+from vidinpaint.flow.second_pass import needs_second_pass
 from vidinpaint.flow.static_pairs import static_pairs
 from vidinpaint.flow.trajectory_completion import NO_GUESS, join_sides
 from vidinpaint.flow.unreliable_flow import NEAR, unreliable_flow
@@ -72,11 +73,23 @@ def first_flow(
             alone = replace(_alone(around, background, masks | passing), passing=passing)
     if alone and reaching < HARDLY_REACHING:
         return _without_choice(alone)
-    grey = np.stack(in_threads(_grey_levels, frames))
-    ahead, behind = under_mask(forward, backward, masks, grey, guess)
-    ahead[still] = behind[still] = 0
-    completed = _flow_pair(ahead, behind, still)
+    completed = _as_estimated(around, masks) if method.completes and follows and not (outlined or guess) else None
+    if not completed:
+        ahead, behind = under_mask(forward, backward, masks, np.stack(in_threads(_grey_levels, frames)), guess)
+        ahead[still] = behind[still] = 0
+        completed = _flow_pair(ahead, behind, still)
     return FirstFlow(completed, alone or completed)
+
+
+def _as_estimated(around: FlowAround, masks: np.ndarray) -> FlowPair | None:
+    """The flow as its method continued it under moving masks, if neither planes nor straight trajectories hold there.
+
+    That is where the camera moves and the flow contradicts itself: behind the masks, things bend or turn. All of seven
+    such cases gained, by .9 dB in the mean; people before a still camera lost 4 dB.
+    """
+    flow = _flow_pair(*around)
+    moves = np.median(np.abs(flow.camera[0]).max(1)) >= CAMERA_RESTS
+    return flow if moves and needs_second_pass(flow, masks, follows=True) else None
 
 
 def _without_choice(flow: FlowPair) -> FirstFlow:

@@ -1,6 +1,7 @@
 """Base classes of flow methods and of learned flow completion."""
 
 from abc import ABC, abstractmethod
+from typing import ClassVar
 
 import numpy as np
 
@@ -11,6 +12,9 @@ from vidinpaint.numerics.threads import in_threads
 
 class FlowMethod(Settings, ABC):
     """Estimates optical flow. A frozen dataclass whose fields are its settings, in a file of the same name."""
+
+    completes: ClassVar[bool] = False
+    """Whether `estimate_around` continues the flow under the masks."""
 
     @abstractmethod
     def estimate(self, frames: np.ndarray, wanted: np.ndarray) -> tuple[np.ndarray, np.ndarray]:

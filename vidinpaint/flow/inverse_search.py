@@ -26,7 +26,7 @@ class Strips(NamedTuple):
     """A picture with a border of PATCH unknown pixels, laid out so that the pixels of any patch follow one another.
 
     Each is float32 (columns, rows * PATCH): [x, y * PATCH + i] holds the pixel in row y and column x + i. Loops over
-    such patches are compiled to vector instructions, which makes them five times as fast.
+    such patches are compiled to vector instructions.
     """
 
     grey: np.ndarray
@@ -38,12 +38,14 @@ class Strips(NamedTuple):
     def of(cls, grey: np.ndarray, known: np.ndarray) -> "Strips":
         """grey float32 (H, W) in 0..255; known float32 (H, W), 1 or 0."""
         slopes = (cv2.Sobel(grey, -1, x, 1 - x, scale=1 / 8, borderType=cv2.BORDER_REPLICATE) for x in (1, 0))
-        return cls(_strips(grey, cv2.BORDER_REPLICATE), *(_strips(each, cv2.BORDER_CONSTANT) for each in (known, *slopes)))
+        others = (_strips(each, cv2.BORDER_CONSTANT) for each in (known, *slopes))
+        return cls(_strips(grey, cv2.BORDER_REPLICATE), *others)
 
 
 def _strips(picture: np.ndarray, border: int) -> np.ndarray:
     padded = cv2.copyMakeBorder(picture, PATCH, PATCH + 1, PATCH, PATCH + 1, border)
     rows, columns = padded.shape
+    # a run of PATCH pixels is one item, and is copied as one
     runs = np.ndarray((columns - PATCH + 1, rows), f"V{4 * PATCH}", padded, strides=(4, 4 * columns))
     return runs.copy().view(np.float32)
 

@@ -5,8 +5,9 @@ around it, and everywhere in a small crop. This one compares known pixels only (
 a pyramid, and continues the flow under the masks as it goes (`masked_refinement.py`).
 """
 
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from typing import NamedTuple
+from typing import ClassVar, NamedTuple
 
 import cv2
 import numpy as np
@@ -16,10 +17,12 @@ from vidinpaint.flow.interface import FlowMethod
 from vidinpaint.flow.inverse_search import PATCH, Strips, searched
 from vidinpaint.flow.masked_refinement import refined
 from vidinpaint.numerics.laplace import push_pull
+from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.numerics.threads import in_threads
 
 MIN_KNOWN = 0.3  # share of a downscaled pixel that must be known
 COARSEST = 32  # pixels of the longer side, about
+AROUND = 32  # pixels around the masks that are matched at full size
 
 
 class _Level(NamedTuple):
@@ -34,8 +37,15 @@ class MaskedDis(FlowMethod):
     """Dense inverse search that leaves out the masked pixels: no weights needed, the default."""
 
     finest: int = setting(1, "Halvings of the frame for the finest estimate.", low=0, high=4)
-    stride: int = setting(3, "Distance between the patches that are matched.", low=1, high=PATCH, unit="pixels")
+    stride: int = setting(3, "Distance between the patches that are matched.", low=1, high=PATCH - 1, unit="pixels")
     rounds: int = setting(5, "Rounds of variational refinement on each level.", low=0, high=50)
+    full_size: int = setting(
+        60_000,
+        "Largest area around the masks that is matched at full size too, if `finest` is 1.",
+        low=0,
+        unit="pixels",
+    )
+    completes: ClassVar[bool] = True
 
     def for_downscaled(self, times: int) -> "MaskedDis":
         """See `FlowMethod`."""
@@ -43,7 +53,7 @@ class MaskedDis(FlowMethod):
 
     def for_thin_masks(self) -> "MaskedDis":
         """See `FlowMethod`."""
-        return replace(self, stride=max(self.stride, 5), rounds=min(self.rounds, 3))
+        return replace(self, stride=max(self.stride, 5), rounds=min(self.rounds, 3), full_size=0)
 
     def estimate(self, frames: np.ndarray, wanted: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
         """See `FlowMethod`."""
@@ -56,11 +66,13 @@ class MaskedDis(FlowMethod):
         forward, backward = (np.zeros((len(wanted), *frames.shape[1:3], 2), np.float32) for _ in range(2))
         pairs = np.flatnonzero(wanted).tolist()
         used = sorted({t for pair in pairs for t in (pair, pair + 1)})
-        pyramids = dict(zip(used, in_threads(lambda t: _pyramid(frames[t], masks[t], self.finest), used)))
+        pyramids = dict(zip(used, in_threads(lambda t: [*_levels(frames[t], masks[t], self.finest)][::-1], used)))
 
         def both_ways(pair: int) -> None:
             flows = self._between(pyramids[pair], pyramids[pair + 1])
             forward[pair], backward[pair] = (_resized(flow, masks.shape[1:]) for flow in flows)
+            if self.finest == 1:
+                self._refine_near(frames[pair : pair + 2], masks[pair : pair + 2], (forward[pair], backward[pair]))
 
         in_threads(both_ways, pairs)
         return forward, backward
@@ -69,26 +81,50 @@ class MaskedDis(FlowMethod):
         """Flow forward and backward, of the size of the finest level."""
         flows = [np.zeros((1, 1, 2), np.float32)] * 2
         for levels in zip(first, second):
-            strips = [Strips.of(*level) for level in levels]
-            for way, (one, other) in enumerate((levels, levels[::-1])):
-                flow = searched(strips[way], strips[1 - way], _resized(flows[way], one.grey.shape), self.stride)
-                flows[way] = refined(one.grey, other.grey, one.known, other.known, flow, self.rounds)
+            flows = _improved(
+                levels, [_resized(flow, levels[0].grey.shape) for flow in flows], self.stride, self.rounds
+            )
         return flows
 
+    def _refine_near(self, frames: np.ndarray, masks: np.ndarray, flows: Sequence[np.ndarray]) -> None:
+        """Improve both flows between two frames around their masks, at full size and in place."""
+        box, size = bounding_box(masks[0] | masks[1]), masks.shape[:0:-1]
+        if not box:
+            return
+        near = box.expanded(AROUND, AROUND, *size)
+        fastest = int(max(np.abs(flow[near.slices]).max() for flow in flows))
+        seen = near.expanded(fastest, fastest, *size)
+        if seen.width * seen.height > self.full_size or min(seen.width, seen.height) < PATCH:
+            return
+        levels = [next(_levels(frame[seen.slices], mask[seen.slices], 0)) for frame, mask in zip(frames, masks)]
+        improved = _improved(levels, [flow[seen.slices] for flow in flows], self.stride + 1, self.rounds)
+        inside = replace(near, x=near.x - seen.x, y=near.y - seen.y)
+        for flow, better in zip(flows, improved):
+            flow[near.slices] = better[inside.slices]
 
-def _pyramid(frame: np.ndarray, mask: np.ndarray, finest: int) -> list[_Level]:
-    """The levels of a frame float32 (H, W, 3) in [0, 1], coarsest first; pixels under the mask count for nothing."""
+
+def _improved(levels: Sequence[_Level], flows: list[np.ndarray], stride: int, rounds: int) -> list[np.ndarray]:
+    """Flow forward and backward between one level of two frames, from guesses of it."""
+    strips = [Strips.of(*level) for level in levels]
+    flows = [searched(strips[way], strips[1 - way], flow, stride) for way, flow in enumerate(flows)]
+    return [
+        refined(one.grey, other.grey, one.known, other.known, flow, rounds)
+        for one, other, flow in zip(levels, levels[::-1], flows)
+    ]
+
+
+def _levels(frame: np.ndarray, mask: np.ndarray, finest: int) -> Iterator[_Level]:
+    """The pyramid of a frame float32 (H, W, 3) in [0, 1], finest level first; masked pixels are left out."""
     height, width = mask.shape
     coarsest = min(round(np.log2(max(height, width) / COARSEST)), int(np.log2(min(height, width) / PATCH)))
     grey = np.where(mask, np.float32(0), cv2.cvtColor(frame, cv2.COLOR_RGB2GRAY) * 255)
-    share, levels = (~mask).astype(np.float32), []
+    share = (~mask).astype(np.float32)
     for halvings in range(finest, max(finest, coarsest) + 1):
         size = max(PATCH, width >> halvings), max(PATCH, height >> halvings)
         grey, share = (cv2.resize(each, size, interpolation=cv2.INTER_AREA) for each in (grey, share))
         known = share > MIN_KNOWN
         mean = push_pull((grey / np.maximum(share, MIN_KNOWN))[..., None], known)[..., 0]
-        levels.append(_Level(mean, known.astype(np.float32)))
-    return levels[::-1]
+        yield _Level(mean, known.astype(np.float32))
 
 
 def _resized(flow: np.ndarray, shape: tuple[int, ...]) -> np.ndarray:

@@ -49,7 +49,10 @@ def _slopes(picture: np.ndarray) -> list[np.ndarray]:
 
 @vector_kernel
 def _refine(given, system, flow, other, row, rounds):  # type: ignore[no-untyped-def]
-    """Refine flow (2, N) in place; system (7, N), other (2, N): room; row: entries from one row to the next."""
+    """Refine flow (2, N) in place; system (7, N), other (2, N): room; row: entries from one row to the next.
+
+    given (12, N): eight derivatives, where data is known, where the picture is, and the flow at which they were taken
+    """
     for _ in range(rounds):
         _weigh_links(given[9], flow[0], flow[1], system[5], system[6], row)
         _weigh_data(given, flow, system, row)
@@ -71,14 +74,14 @@ def _weigh_links(inside, u, v, right, below, row):  # type: ignore[no-untyped-de
 @vector_inner
 def _weigh_data(given, flow, system, row):  # type: ignore[no-untyped-def]
     """system[:3]: the inverse of each pixel's symmetric matrix, with its links; system[3:5]: the right-hand side."""
-    x_, y_, t_, xx_, xy_, yy_, xt_, yt_, known = given[0], given[1], given[2], given[3], given[4], given[5], given[6], given[7], given[8]  # fmt: skip
     for k in range(row, np.uint64(flow.shape[1]) - row):
-        x, y, t, xx, xy, yy, xt, yt = x_[k], y_[k], t_[k], xx_[k], xy_[k], yy_[k], xt_[k], yt_[k]
-        u, v = given[10, k], given[11, k]
+        x, y, t = given[0, k], given[1, k], given[2, k]  # derivatives of the grey level
+        xx, xy, yy, xt, yt = given[3, k], given[4, k], given[5, k], given[6, k], given[7, k]
+        known, u, v = given[8, k], given[10, k], given[11, k]
         du, dv = flow[0, k] - u, flow[1, k] - v
         p, q, r = ONE / (x * x + y * y + FLAT), ONE / (xx * xx + xy * xy + FLAT), ONE / (xy * xy + yy * yy + FLAT)
-        p *= known[k] * GREY / np.sqrt(p * (t + x * du + y * dv) ** 2 + TINY)
-        both = known[k] * GRADIENT / np.sqrt(q * (xt + xx * du + xy * dv) ** 2 + r * (yt + xy * du + yy * dv) ** 2 + TINY)
+        p *= known * GREY / np.sqrt(p * (t + x * du + y * dv) ** 2 + TINY)
+        both = known * GRADIENT / np.sqrt(q * (xt + xx * du + xy * dv) ** 2 + r * (yt + xy * du + yy * dv) ** 2 + TINY)
         q, r = q * both, r * both
         a, c = p * x * x + q * xx * xx + r * xy * xy + FLAT, p * y * y + q * xy * xy + r * yy * yy + FLAT
         b = p * x * y + q * xx * xy + r * xy * yy
@@ -92,7 +95,7 @@ def _weigh_data(given, flow, system, row):  # type: ignore[no-untyped-def]
 
 @vector_inner
 def _relax(system, flow, older, row, omega):  # type: ignore[no-untyped-def]
-    """One sweep from `flow` into `older`: as over-relaxation of a chessboard's two colours, each done in every sweep."""
+    """One sweep from `flow` into `older`: red-black over-relaxation, with both colours done in every sweep."""
     for k in range(row, np.uint64(flow.shape[1]) - row):
         left, right, above, below = k - np.uint64(1), k + np.uint64(1), k - row, k + row
         a, b, c, d = system[5, left], system[5, k], system[6, above], system[6, k]

@@ -20,7 +20,8 @@ demo: .venv/installed
 test: .venv/installed
 	$(MAKE) --jobs=2 lint quick-tests
 
-# With the tests that are marked as slow: that networks learn, the notebook, storage behind URLs.
+# With the tests that are marked as slow: that networks learn, the notebook, the longest guides, storage behind URLs, and
+# more ways in which workers fail.
 test-all: lint compile
 	$(PYTEST)
 

@@ -31,8 +31,11 @@ def unavailable_reason() -> str:
     return "" if done.returncode == 0 else f"unshare is not permitted: {done.stderr.strip()[:200]}"
 
 
-def run_alone(cases: str, folder: Path, *modules: str, seconds: int = 600) -> None:
-    """Run the tests of a file that pytest does not collect by itself; skip if a module or the rights are missing."""
+def run_alone(cases: str, folder: Path, *modules: str, seconds: int = 600, marked: str = "") -> None:
+    """Run the tests of a file that pytest does not collect by itself; skip if a module or the rights are missing.
+
+    marked  which of them, as for `pytest -m`. Default: all
+    """
     for module in modules:
         pytest.importorskip(module)
     if reason := unavailable_reason():
@@ -40,6 +43,7 @@ def run_alone(cases: str, folder: Path, *modules: str, seconds: int = 600) -> No
     home = folder / "home"
     home.mkdir()
     tests = ["-m", "pytest", "-x", "-p", "no:cacheprovider", "--basetemp", str(folder / "t"), str(ROOT / cases)]
+    tests += ["-m", marked]
     environment = {
         "HOME": str(home), "PATH": "/usr/local/bin:/usr/bin:/bin", "RAY_USAGE_STATS_ENABLED": "0",
         "RAY_ENABLE_UV_RUN_RUNTIME_ENV": "0",

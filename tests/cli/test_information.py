@@ -28,7 +28,7 @@ def test_settings_lists_stages_and_the_chosen_methods(capsys: pytest.CaptureFixt
     lines = capsys.readouterr().out.splitlines()
     assert lines[0].split() == ["setting", "type", "range", "default", "meaning"]
     keys = [line.split()[0] for line in lines[1:]]
-    assert {"flow.method", "flow.passes", "flow.dis.preset", "encode.crf", "plan.length"} <= set(keys)
+    assert {"flow.method", "flow.passes", "flow.masked_dis.stride", "encode.crf", "plan.length"} <= set(keys)
     assert "flow.raft.iterations" not in keys
     assert main(["settings", "--all"]) == 0
     assert "\nflow.raft.iterations " in capsys.readouterr().out

@@ -28,6 +28,8 @@ PAGES = sorted(
         *(ROOT / "docs" / "guides").glob("*.md"),
     ]
 )
+LONG = ("batch.md", "objects.md", "watermarks.md")
+"""Pages that take minutes: `make test-all` runs them."""
 EXECUTED = ("python", "bash")
 SHOWN = ("", "text", "toml", "yaml", "dockerfile", "csv", "json", "diff", "mermaid")
 """Languages of blocks that show something and are nothing to execute."""
@@ -140,7 +142,9 @@ def run_block(block: Block, names: dict[str, Any]) -> None:
             run_command(command)
 
 
-@pytest.mark.parametrize("page", PAGES, ids=page_id)
+@pytest.mark.parametrize(
+    "page", [pytest.param(page, marks=[pytest.mark.slow] * (page.name in LONG)) for page in PAGES], ids=page_id
+)
 def test_snippets_of_a_page_run(page: Path, folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
     mask = mask_picture() > 127
     names = {"frames": scene()[:4], "mask": mask, "image": scene()[0], "image_mask": mask}

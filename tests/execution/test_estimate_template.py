@@ -107,6 +107,7 @@ def test_a_known_mark_is_un_blended_on_a_still_clip(tmp_path: Path) -> None:
     assert psnr(clean, background, where) > psnr(blended(background, TRUE), background, where) + 10
 
 
+@pytest.mark.slow
 def test_a_batch_shares_one_estimate_and_keeps_it_for_later_runs(tmp_path: Path) -> None:
     _write(tmp_path / "a.mp4", blended(moving(16, 2), TRUE))
     (tmp_path / "damaged.mp4").write_bytes(b"no clip")

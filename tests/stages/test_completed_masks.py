@@ -12,6 +12,8 @@ import vidinpaint
 from tests.scenes import pan
 from vidinpaint.masks.missing import _by_motion
 
+pytestmark = pytest.mark.usefixtures("remembering_networks")
+
 T, H, W, RADIUS = 24, 120, 200, 14
 DROPPED = (3, 4, 8, 11, 12, 13, 17, 20)
 

@@ -123,6 +123,7 @@ def open_path(browser: Browser, path: Path) -> None:
     wait(browser, seen("#picture"))
 
 
+@pytest.mark.slow
 def test_a_second_clip_waits_for_the_first(client: Client, browser: Browser, tmp_path: Path) -> None:
     for name in ("first", "second"):
         write_clip(tmp_path / f"{name}.mp4")

@@ -57,6 +57,7 @@ def test_clips_that_fail_do_not_stop_the_others(tmp_path: Path, capsys: pytest.C
     assert sorted(path.name for path in tmp_path.iterdir()) == ["in", "out"]
 
 
+@pytest.mark.slow
 def test_only_damaged_or_changed_results_are_computed_again(tmp_path: Path) -> None:
     source, out = tmp_path / "in", tmp_path / "out"
     clips(source, 4)
@@ -124,7 +125,7 @@ def test_windows_of_a_killed_driver_are_kept(
 
 
 @interruptible.posix_only
-@pytest.mark.parametrize("name", ["SIGKILL", "SIGSTOP"])
+@pytest.mark.parametrize("name", ["SIGKILL", pytest.param("SIGSTOP", marks=pytest.mark.slow)])
 def test_a_worker_that_dies_or_hangs_is_replaced(undisturbed: tuple[Path, Path], tmp_path: Path, name: str) -> None:
     (source, expected), out = undisturbed, tmp_path / "out"
     running = start(source, out, "--stall", "15")

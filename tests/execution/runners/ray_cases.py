@@ -119,6 +119,7 @@ def metrics_with_all_windows(cluster: Cluster) -> str:
     return shown
 
 
+@pytest.mark.slow
 def test_a_worker_that_is_killed(cluster: Cluster, source: Path, undisturbed: Path, tmp_path: Path) -> None:
     running = start(cluster, source, tmp_path / "out")
     os.kill(int(inpainted(tmp_path / "out", 3)[-1]["by"].rpartition(":")[2]), signal.SIGKILL)
@@ -165,6 +166,7 @@ def test_a_node_that_is_lost(cluster: Cluster, source: Path, undisturbed: Path, 
     cluster.add_node(num_cpus=1)
 
 
+@pytest.mark.slow
 def test_clips_that_fail_do_not_stop_the_others(cluster: Cluster, tmp_path: Path) -> None:
     source, out = tmp_path / "in", tmp_path / "out"
     clips(source, 10)
@@ -177,6 +179,7 @@ def test_clips_that_fail_do_not_stop_the_others(cluster: Cluster, tmp_path: Path
     assert len(list(out.glob("*.mp4"))) == 5
 
 
+@pytest.mark.slow
 def test_a_local_ray_for_one_clip(source: Path, tmp_path: Path) -> None:
     settings = {"plan": {"length": 12, "context": 4}}
     for runner in ("serial", "ray"):

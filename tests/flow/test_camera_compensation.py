@@ -4,13 +4,14 @@ import numpy as np
 
 from tests.scenes import box_masks, pan
 from vidinpaint.flow.camera_compensation import compensate_camera
+from vidinpaint.flow.interface import FlowMethod
 
 SPEED = 5.0
 FRAMES = pan(8, 60, 90, SPEED)
-KNOWN = ~box_masks(8, 60, 90, (30, 15, 25, 20))
+MASKS = box_masks(8, 60, 90, (30, 15, 25, 20))
 
 
-class Short:
+class Short(FlowMethod):
     """Finds the motion of a pan, along x, where it is at most 2 pixels; else it finds something else."""
 
     def estimate(self, frames: np.ndarray, wanted: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
@@ -39,7 +40,7 @@ def test_a_failed_pair_takes_the_motion_of_its_neighbours() -> None:
     expected = truth(7)
     forward, backward = (flow.copy() for flow in expected)
     forward[3], backward[3] = 7, 7
-    compensate_camera(Short(), FRAMES, KNOWN, forward, backward)
+    compensate_camera(Short(), FRAMES, MASKS, forward, backward)
     assert np.array_equal(forward, expected[0])
     assert np.array_equal(backward, expected[1])
 
@@ -48,7 +49,7 @@ def test_a_jump_is_estimated_again_even_if_it_is_consistent() -> None:
     expected = truth(7)
     forward, backward = (flow.copy() for flow in expected)
     forward[2, ..., 0], backward[2, ..., 0] = 4, -4
-    compensate_camera(Short(), FRAMES, KNOWN, forward, backward)
+    compensate_camera(Short(), FRAMES, MASKS, forward, backward)
     assert np.array_equal(forward, expected[0])
     assert np.array_equal(backward, expected[1])
 
@@ -58,7 +59,7 @@ def test_flow_that_does_not_improve_stays() -> None:
     forward, backward = truth(7)
     forward[3], backward[3] = 7, 7
     before = forward.copy(), backward.copy()
-    compensate_camera(Short(), noise, KNOWN, forward, backward)
+    compensate_camera(Short(), noise, MASKS, forward, backward)
     assert np.array_equal(forward, before[0])
     assert np.array_equal(backward, before[1])
 
@@ -68,6 +69,6 @@ def test_good_flow_and_still_cameras_are_left_alone() -> None:
         def estimate(self, frames: np.ndarray, wanted: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
             raise AssertionError("nothing failed")
 
-    compensate_camera(Never(), FRAMES, KNOWN, *truth(7))
+    compensate_camera(Never(), FRAMES, MASKS, *truth(7))
     still = np.zeros((7, 60, 90, 2), np.float32)
-    compensate_camera(Never(), FRAMES, KNOWN, still, still + np.float32(3))
+    compensate_camera(Never(), FRAMES, MASKS, still, still + np.float32(3))

@@ -5,10 +5,10 @@ visible (it gained 0.4 and 1.4 dB under moving masks), and takes a quarter of th
 incomplete blocks are completed by repeating the edge.
 """
 
-import cv2
 import numpy as np
 
 from vidinpaint.numerics.channels import per_channel
+from vidinpaint.numerics.resampling import block_means
 from vidinpaint.numerics.threads import frame_by_frame
 
 MIN_KNOWN = 0.5  # share of the pixels of a block
@@ -34,17 +34,9 @@ def downscaled(frames: np.ndarray, masks: np.ndarray, steps: int) -> tuple[np.nd
 
     def small(frame: np.ndarray, mask: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
         known = (~mask[0]).astype(np.float32)
-        weight = _means(known, steps)[None]
-        means = _means(frame[0] * per_channel(known), steps)
+        weight = block_means(known, 1 << steps)[None]
+        means = block_means(frame[0] * per_channel(known), 1 << steps)
         return means / per_channel(np.maximum(weight, MIN_KNOWN)), weight < MIN_KNOWN
 
     means, unknown = frame_by_frame(small, frames, masks)
     return means, unknown
-
-
-def _means(picture: np.ndarray, steps: int) -> np.ndarray:
-    side = 1 << steps
-    height, width = picture.shape[:2]
-    whole = cv2.copyMakeBorder(picture, 0, -height % side, 0, -width % side, cv2.BORDER_REPLICATE)
-    size = (whole.shape[1] // side, whole.shape[0] // side)
-    return np.asarray(cv2.resize(whole, size, interpolation=cv2.INTER_AREA))

@@ -10,6 +10,7 @@ import numpy as np
 
 from vidinpaint.numerics.channels import lengths
 from vidinpaint.numerics.laplace import smooth_interpolation
+from vidinpaint.numerics.local_mean import local_mean
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import in_threads
 
@@ -42,11 +43,4 @@ def _parallax(plane: np.ndarray, flow: np.ndarray, near: np.ndarray) -> np.ndarr
     difference = flow - plane
     most = np.maximum(MOST, MOST_SHARE * lengths(plane))
     unknown = near | dilate(lengths(difference) > most, CLEAR)
-    return np.asarray(smooth_interpolation(_averaged(difference, ~unknown)[None], unknown[None])[0])
-
-
-def _averaged(field: np.ndarray, known: np.ndarray) -> np.ndarray:
-    """float32 (h, w, 2): local means of the known samples, bool (h, w)."""
-    weight = known.astype(np.float32)
-    total = cv2.GaussianBlur(field * weight[..., None], (0, 0), SIGMA)
-    return np.asarray(total / (cv2.GaussianBlur(weight, (0, 0), SIGMA)[..., None] + np.float32(1e-3)))
+    return np.asarray(smooth_interpolation(local_mean(difference, ~unknown, SIGMA)[None], unknown[None])[0])

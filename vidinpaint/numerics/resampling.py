@@ -1,4 +1,4 @@
-"""Whole pictures on another grid: shrunk to a longest side, or warped along the optical flow."""
+"""Whole pictures on another grid: shrunk to a longest side or to blocks, or warped along the optical flow."""
 
 import cv2
 import numpy as np
@@ -10,6 +10,14 @@ def shrunk(picture: np.ndarray, longest: int) -> np.ndarray:
     scale = min(1.0, longest / max(height, width))
     size = max(1, round(width * scale)), max(1, round(height * scale))
     return np.asarray(cv2.resize(picture, size, interpolation=cv2.INTER_AREA))
+
+
+def block_means(picture: np.ndarray, side: int) -> np.ndarray:
+    """The means of a picture (H, W) or (H, W, C) in blocks of side x side; the edge is repeated to complete them."""
+    height, width = picture.shape[:2]
+    whole = cv2.copyMakeBorder(picture, 0, -height % side, 0, -width % side, cv2.BORDER_REPLICATE)
+    size = (whole.shape[1] // side, whole.shape[0] // side)
+    return np.asarray(cv2.resize(whole, size, interpolation=cv2.INTER_AREA))
 
 
 def warped(picture: np.ndarray, flow: np.ndarray, border: int = cv2.BORDER_REPLICATE) -> np.ndarray:

@@ -11,6 +11,7 @@ from vidinpaint.core.registry import build, load, names
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.inpainters.curation import curated
 from vidinpaint.inpainters.exemplar.patchmatch import PatchMatch
+from vidinpaint.inpainters.exemplar.repeats import with_repeats
 from vidinpaint.inpainters.interface import ImageInpainter, VideoInpainter, inpaint_array
 from vidinpaint.inpainters.pde.coherence import Coherence
 from vidinpaint.inpainters.pde.harmonic import Harmonic
@@ -42,7 +43,7 @@ def detail_setting() -> Any:
 
 def curation_setting() -> Any:
     """The setting of every stage that curates patches."""
-    return setting(True, "Whether a small network weighs the result of patchmatch against lines, region by region.")
+    return setting(True, "Whether the result of patchmatch is weighed against lines and periodic patterns, by region.")
 
 
 def inpainter_classes(kind: type = object) -> dict[str, type]:
@@ -61,7 +62,7 @@ def image_synthesis(name: str, options: Options, detail: float, curation: bool =
     """A function that inpaints one image: (float32 (H, W, 3), mask bool (H, W)) -> float32 (H, W, 3).
 
     detail    0 to 1: fraction of the difference from a smooth continuation of the lines that is kept
-    curation  whether patches are `curated`; the results of other methods never are. Default: False
+    curation  whether patches are `curated`, and patterns continued; never for other methods. Default: False
     Raises SettingError for an unknown inpainter, and for one that inpaints only whole videos.
     """
     inpainter = build_inpainter(name, options)
@@ -71,7 +72,7 @@ def image_synthesis(name: str, options: Options, detail: float, curation: bool =
     def synthesise(image: np.ndarray, mask: np.ndarray) -> np.ndarray:
         result = inpaint_array(inpainter, image, mask)
         if curation and type(inpainter) is PatchMatch:
-            result = curated(result, mask)
+            result = with_repeats(curated(result, mask), mask)
         if detail == 1 or isinstance(inpainter, Harmonic):
             return result
         smooth = inpaint_array(Coherence(), image, mask)

@@ -1,0 +1,54 @@
+"""Periodic patterns are continued under a mask; anything else is left as it was inpainted."""
+
+import cv2
+import numpy as np
+import pytest
+
+from tests.scenes import psnr, texture
+from vidinpaint.inpainters.exemplar.repeats import with_repeats
+from vidinpaint.numerics.laplace import push_pull
+from vidinpaint.stages.uses_inpainters import image_synthesis
+
+HEIGHT, WIDTH = 180, 280
+
+
+def facade(perspective: float = 0.0, zoom: int = 1) -> np.ndarray:
+    """One tile of 46 x 40 pixels, repeated; darker to the left."""
+    wall = np.tile(cv2.GaussianBlur(texture(40, 46), (0, 0), 1), (8, 10, 1))
+    view = np.array([[1, 0, 0], [0, 1, 0], [-perspective, 0, 1]]) @ np.diag([1 / zoom, 1 / zoom, 1])
+    seen = cv2.warpPerspective(wall, view, (WIDTH * zoom, HEIGHT * zoom), flags=cv2.INTER_LINEAR | cv2.WARP_INVERSE_MAP)
+    return seen * np.linspace(0.7, 1, WIDTH * zoom, dtype=np.float32)[:, None]
+
+
+def box(zoom: int = 1) -> np.ndarray:
+    mask = np.zeros((HEIGHT * zoom, WIDTH * zoom), bool)
+    mask[70 * zoom : 110 * zoom, 110 * zoom : 160 * zoom] = True
+    return mask
+
+
+@pytest.mark.parametrize(("perspective", "zoom", "least"), [(0.0, 1, 38), (0.0008, 1, 32), (0.0, 4, 38)])
+def test_a_pattern_goes_on_also_in_perspective_and_under_large_masks(perspective: float, zoom: int, least: int) -> None:
+    truth, mask = facade(perspective, zoom), box(zoom)
+    smooth = push_pull(truth, ~mask)
+    result = with_repeats(smooth, mask)
+    assert psnr(smooth, truth, mask) < least - 5 < least < psnr(result, truth, mask)
+    assert np.array_equal(result[~mask], truth[~mask])
+
+
+@pytest.mark.parametrize("picture", [texture(HEIGHT, WIDTH), np.full((HEIGHT, WIDTH, 3), 0.5, np.float32)])
+def test_without_a_pattern_nothing_changes(picture: np.ndarray) -> None:
+    smooth = push_pull(picture, ~box())
+    assert np.array_equal(with_repeats(smooth, box()), smooth)
+
+
+@pytest.mark.parametrize("known", [0, 1, 30])
+def test_little_or_nothing_may_be_known(known: int) -> None:
+    mask = np.ones((HEIGHT, WIDTH), bool)
+    mask[:, :known] = False
+    assert np.isfinite(with_repeats(facade(), mask)).all()
+
+
+def test_key_frames_of_clips_gain_by_it() -> None:
+    truth, mask = facade(0.0008), box()
+    patches, curated = (image_synthesis("patchmatch", {}, 1.0, curation)(truth, mask) for curation in (False, True))
+    assert psnr(curated, truth, mask) > psnr(patches, truth, mask) + 2

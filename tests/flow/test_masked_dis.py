@@ -77,13 +77,13 @@ def test_any_size_and_any_mask_give_finite_flow(size: tuple[int, int], share: fl
         assert np.isfinite(flow).all()
 
 
-@pytest.mark.parametrize(("camera", "outlined", "kept"), [(3.0, False, True), (3.0, True, False), (0.0, False, False)])
-def test_the_flow_is_kept_as_estimated_only_under_loose_masks_before_a_moving_camera(
-    monkeypatch: pytest.MonkeyPatch, camera: float, outlined: bool, kept: bool
+@pytest.mark.parametrize(("changes", "outlined", "kept"), [(1, False, True), (1, True, False), (0, False, False)])
+def test_the_flow_is_kept_as_estimated_only_where_things_change_under_loose_masks(
+    monkeypatch: pytest.MonkeyPatch, changes: int, outlined: bool, kept: bool
 ) -> None:
-    frames, masks = pan(3, 120, 160, camera), box_masks(3, 120, 160, (60, 44, 40, 32))
-    for t, frame in enumerate(frames):  # a thing that changes wholly, and reaches out of the mask
-        frame[24:96, 44:116] = texture(72, 72, t + 1)
+    frames, masks = pan(3, 120, 160, 3.0), box_masks(3, 120, 160, (60, 44, 40, 32))
+    for t, frame in enumerate(frames):  # a thing that reaches out of the mask
+        frame[24:96, 44:116] = texture(72, 72, changes * t + 1)
     completed, under_mask = [], estimate.under_mask
     monkeypatch.setattr(estimate, "under_mask", lambda *arguments: completed.append(True) or under_mask(*arguments))
     estimate.first_flow(MaskedDis(), frames, masks, outlined=outlined)

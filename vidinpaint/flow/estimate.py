@@ -84,12 +84,10 @@ def first_flow(
 def _as_estimated(around: FlowAround, masks: np.ndarray) -> FlowPair | None:
     """The flow as its method continued it under moving masks, if neither planes nor straight trajectories hold there.
 
-    That is where the camera moves and the flow contradicts itself: behind the masks, things bend or turn. All of seven
-    such cases gained, by .9 dB in the mean; people before a still camera lost 4 dB.
+    That is where it contradicts itself: behind the masks, things bend or turn. Eight such cases gained 0 to 2 dB.
     """
     flow = _flow_pair(*around)
-    moves = np.median(np.abs(flow.camera[0]).max(1)) >= CAMERA_RESTS
-    return flow if moves and needs_second_pass(flow, masks, follows=True) else None
+    return flow if needs_second_pass(flow, masks, follows=True) else None
 
 
 def _without_choice(flow: FlowPair) -> FirstFlow:

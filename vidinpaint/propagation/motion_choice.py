@@ -16,7 +16,9 @@ from vidinpaint.propagation.propagate import STRICT
 from vidinpaint.propagation.trace import find_candidates
 
 MIN_CHANGES = 0.25  # of all pairs of frames, in which the mask of an object changes
-MAX_COST_RATIO = 0.95  # of the background's motion to the other
+MAX_COST_RATIO, MAX_COST_RATIO_LOOSE = 0.95, 0.8
+"""Of the background's motion to the other; the same under masks that are not known to outline an object, where what
+moves beside them is likely to be behind them as well."""
 COMPARED = 300_000  # masked pixels that are tried, about, in frames spread over the window
 ONE_SIDED, UNSEEN = 10 / 255, 30 / 255  # cost of pixels that one direction shows, or none
 DOUBTED = 8  # pixels beside the masks that may belong to an object, and are no background
@@ -27,10 +29,10 @@ def follows_object(masks: np.ndarray) -> bool:
     return bool(np.count_nonzero(changed(masks)[1:]) > MIN_CHANGES * (len(masks) - 1))
 
 
-def follows_background(frames: np.ndarray, masks: np.ndarray, flow: FirstFlow) -> bool:
+def follows_background(frames: np.ndarray, masks: np.ndarray, flow: FirstFlow, outlined: bool = True) -> bool:
     """Whether to use `flow.background` instead of `flow.completed`.
 
-    frames float32 (T, H, W, 3) RGB in [0, 1], masks bool (T, H, W), True = unknown.
+    frames float32 (T, H, W, 3) RGB in [0, 1], masks bool (T, H, W), True = unknown; outlined: see `first_flow`.
     """
     if flow.completed is flow.background:
         return False
@@ -42,7 +44,7 @@ def follows_background(frames: np.ndarray, masks: np.ndarray, flow: FirstFlow) -
     if flow.background.passing is not None:
         hidden |= flow.background.passing
     other = _cost(frames, hidden, mask_pixels, index, flow.background)
-    return other < MAX_COST_RATIO * one
+    return other < (MAX_COST_RATIO if outlined else MAX_COST_RATIO_LOOSE) * one
 
 
 def _cost(frames: np.ndarray, hidden: np.ndarray, mask_pixels: MaskPixels, index: np.ndarray, flow: FlowPair) -> float:

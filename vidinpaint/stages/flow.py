@@ -102,7 +102,7 @@ class EstimateFlow(Settings):
     ) -> FlowPair:
         """follows, outlined: see `first_flow`; passes: as the setting."""
         first = first_flow(method, frames, mask, self._initial_guess(), follows, outlined)
-        flow = first.background if follows_background(frames, mask, first) else first.completed
+        flow = first.background if follows_background(frames, mask, first, outlined) else first.completed
         del first  # large, and no longer needed
         if flow.background:
             return flow

@@ -47,7 +47,7 @@ def random_mask(random: Random) -> np.ndarray:
 
 def example(random: Random, found: Sources) -> np.ndarray:
     truth, mask = picture(random, found), random_mask(random)
-    patches = inpaint_array(PatchMatch(), truth, mask)
+    patches = inpaint_array(PatchMatch(repeats=False), truth, mask)
     return np.dstack([candidates(patches, mask), truth])[KEPT.slices]
 
 

@@ -48,7 +48,13 @@ def test_little_or_nothing_may_be_known(known: int) -> None:
     assert np.isfinite(with_repeats(facade(), mask)).all()
 
 
-def test_key_frames_of_clips_gain_by_it() -> None:
+@pytest.mark.parametrize("curation", [False, True])
+def test_patchmatch_gains_by_it(curation: bool) -> None:
     truth, mask = facade(0.0008), box()
-    patches, curated = (image_synthesis("patchmatch", {}, 1.0, curation)(truth, mask) for curation in (False, True))
-    assert psnr(curated, truth, mask) > psnr(patches, truth, mask) + 2
+    off, on = (
+        psnr(
+            image_synthesis("patchmatch", {"patchmatch": {"repeats": repeats}}, 1.0, curation)(truth, mask), truth, mask
+        )
+        for repeats in (False, True)
+    )
+    assert on > off + 2

@@ -3,11 +3,13 @@
 from dataclasses import replace
 
 import numpy as np
+import pytest
 
 from tests.scenes import box_masks, pan, psnr, texture
-from vidinpaint.core.flow_pair import FlowPair
+from vidinpaint.core.flow_pair import FirstFlow, FlowPair
 from vidinpaint.flow.dis import Dis
 from vidinpaint.flow.estimate import first_flow
+from vidinpaint.propagation import motion_choice
 from vidinpaint.propagation.motion_choice import follows_background, follows_object
 from vidinpaint.propagation.propagate import propagate
 from vidinpaint.propagation.stains import stained
@@ -88,3 +90,13 @@ def test_slivers_beside_an_object_leave_no_specks_where_other_frames_show_the_pl
         return int((np.abs(pixels - truth).mean(3) > 0.15)[middle][masks[middle]].sum())
 
     assert specks(flow) < specks(replace(flow, background=False)) / 5
+
+
+@pytest.mark.parametrize(("cost", "outlined", "taken"), [(0.9, True, True), (0.9, False, False), (0.7, False, True)])
+def test_under_loose_masks_the_background_must_be_clearly_better(
+    monkeypatch: pytest.MonkeyPatch, cost: float, outlined: bool, taken: bool
+) -> None:
+    masks = box_masks(3, HEIGHT, WIDTH, OBJECT)
+    flow = FirstFlow(FlowPair.zero(*masks.shape), FlowPair.zero(*masks.shape))
+    monkeypatch.setattr(motion_choice, "_cost", lambda *arguments: cost if arguments[-1] is flow.background else 1)
+    assert follows_background(pan(3, HEIGHT, WIDTH, SPEED), masks, flow, outlined) == taken

@@ -1,7 +1,7 @@
 """What stages with inpainters share: an inpainter by its name, and what is done with its result."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 import numpy as np
@@ -43,7 +43,7 @@ def detail_setting() -> Any:
 
 def curation_setting() -> Any:
     """The setting of every stage that curates patches."""
-    return setting(True, "Whether the result of patchmatch is weighed against lines and periodic patterns, by region.")
+    return setting(True, "Whether a small network weighs the result of patchmatch against lines, region by region.")
 
 
 def inpainter_classes(kind: type = object) -> dict[str, type]:
@@ -62,7 +62,7 @@ def image_synthesis(name: str, options: Options, detail: float, curation: bool =
     """A function that inpaints one image: (float32 (H, W, 3), mask bool (H, W)) -> float32 (H, W, 3).
 
     detail    0 to 1: fraction of the difference from a smooth continuation of the lines that is kept
-    curation  whether patches are `curated`, and patterns continued; never for other methods. Default: False
+    curation  whether patches are `curated`; the results of other methods never are. Default: False
     Raises SettingError for an unknown inpainter, and for one that inpaints only whole videos.
     """
     inpainter = build_inpainter(name, options)
@@ -70,9 +70,11 @@ def image_synthesis(name: str, options: Options, detail: float, curation: bool =
         raise SettingError("an inpainter for images", f"{name!r}, which is for videos", "Choose another method.")
 
     def synthesise(image: np.ndarray, mask: np.ndarray) -> np.ndarray:
-        result = inpaint_array(inpainter, image, mask)
-        if curation and type(inpainter) is PatchMatch:
-            result = with_repeats(curated(result, mask), mask)
+        if curation and type(inpainter) is PatchMatch:  # the network has learned to weigh patches, not patterns
+            result = curated(inpaint_array(replace(inpainter, repeats=False), image, mask), mask)
+            result = with_repeats(result, mask) if inpainter.repeats else result
+        else:
+            result = inpaint_array(inpainter, image, mask)
         if detail == 1 or isinstance(inpainter, Harmonic):
             return result
         smooth = inpaint_array(Coherence(), image, mask)

@@ -14,6 +14,8 @@ mask are never copied. Five things are essential:
 - A channel of roughness keeps flat patches out of textured surfaces (`texture`). It counts less at coarser sizes,
   because edges are rough as well and structure is found by colour.
 
+Last, periodic patterns are continued as a whole (`repeats`).
+
 When to use: large and textured masks. If too little is known around the mask for any clean patch, smaller patches are
 used, and as a last resort `harmonic`, with a note in the log. Cost: about 120 comparisons per mask pixel. Sources:
 Barnes, Shechtman, Finkelstein, Goldman 2009, PatchMatch; Wexler, Shechtman, Irani 2007, Space-Time Completion of Video,
@@ -43,6 +45,7 @@ from vidinpaint.inpainters.exemplar.matching import (
     random_matches,
 )
 from vidinpaint.inpainters.exemplar.pyramid import MIN_PATCHES, build_pyramid, clean_centres, usable_radius
+from vidinpaint.inpainters.exemplar.repeats import with_repeats
 from vidinpaint.inpainters.exemplar.texture import with_texture
 from vidinpaint.inpainters.exemplar.voting import relax, vote
 from vidinpaint.inpainters.interface import ImageInpainter
@@ -70,6 +73,7 @@ class PatchMatch(ImageInpainter, Learned):
     """PatchMatch completion: patches of the same image, for large and textured masks."""
 
     lines: bool = setting(True, "Whether lines and edges are continued first, and lead the patches.")
+    repeats: bool = setting(True, "Whether periodic patterns, such as windows and tiles, are continued as a whole.")
     radius: int = setting(3, "Radius of the patches.", low=1, high=MAX_RADIUS, unit="pixels")
     rounds: int = setting(3, "Rounds of matching and voting at full size.", low=1, high=100)
     coarsest_rounds: int = setting(6, "Rounds of matching and voting at the coarsest size.", low=1, high=1000)
@@ -83,7 +87,8 @@ class PatchMatch(ImageInpainter, Learned):
 
     def inpaint(self, image: np.ndarray, mask: np.ndarray) -> np.ndarray:
         """See `ImageInpainter`."""
-        return self.inpaint_guided(image, mask, along_lines(image, mask) if self.lines else None, EXTRA_RADIUS)
+        result = self.inpaint_guided(image, mask, along_lines(image, mask) if self.lines else None, EXTRA_RADIUS)
+        return with_repeats(result, mask) if self.repeats else result
 
     def inpaint_guided(
         self, image: np.ndarray, mask: np.ndarray, guide: np.ndarray | None, extra_radius: int = 0

@@ -6,9 +6,9 @@ from dataclasses import replace
 import cv2
 import numpy as np
 
+from vidinpaint.flow.dis import Dis
 from vidinpaint.flow.downscaling import downscaled, downscaling_steps
 from vidinpaint.flow.estimate import flow_around, passing_by
-from vidinpaint.flow.masked_dis import MaskedDis
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.reference_frames.alignment import IDENTITY, MAX_WIDTH, ShotFrame
 
@@ -23,7 +23,7 @@ def passing_in(frames: np.ndarray, masks: np.ndarray, number: int) -> np.ndarray
     height, width = masks.shape[1:]
     steps = downscaling_steps(width, height, MAX_WIDTH)
     small, small_masks = downscaled(frames, masks, steps)
-    around = flow_around(MaskedDis(full_size=0).for_downscaled(steps), small, small_masks)
+    around = flow_around(Dis().for_downscaled(steps), small, small_masks)
     passing = passing_by(around, small_masks)[number]
     return np.asarray(cv2.resize(passing.astype(np.uint8), (width, height), interpolation=cv2.INTER_NEAREST) > 0)
 

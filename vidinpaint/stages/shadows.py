@@ -11,8 +11,8 @@ from vidinpaint.core.clip import Clip
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box, Window
+from vidinpaint.flow.dis import Dis
 from vidinpaint.flow.estimate import background_flow, flow_around, passing_by
-from vidinpaint.flow.masked_dis import MaskedDis
 from vidinpaint.masks.fit import MaskFit
 from vidinpaint.numerics.channels import channel_min
 from vidinpaint.numerics.morphology import dilate
@@ -28,7 +28,7 @@ from vidinpaint.stages.exposure import MatchExposure, exposure_of
 from vidinpaint.video.pixels.colour import downscaled_rgb, rgb_from_planes
 
 SIZE = 320  # longer side, in pixels, of the frames that are compared: shadows are large and soft
-FLOW = MaskedDis(stride=5, rounds=3, full_size=0)
+FLOW = Dis(sparse=True)
 ROUNDS = 2  # the second one follows long shadows, and no longer takes parts of them for background
 FEW = 0.002  # of the masks; where no more is found near the limit of the reach, no shadow goes on beyond it
 MAX_ISLAND = 0.0005  # of the frame; smaller known areas in a mask show hardly any background

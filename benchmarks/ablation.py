@@ -8,7 +8,7 @@ case and prints a Markdown table of the means, and of how many cases each step m
 
 import argparse
 import json
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import ExitStack
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -27,11 +27,11 @@ CLIPS = "tennis,schoolgirls,cups,running_car,reef,street_static,kite_surf,coast_
 
 
 class Step(NamedTuple):
-    """How to leave a step out: settings, or a function by its path and what it returns instead."""
+    """How to leave a step out: settings, or a function by its path and what is called instead."""
 
     settings: Sequence[str] = ()
     function: str = ""
-    returns: Any = None
+    instead: Callable[..., Any] = lambda *_, **__: None
 
 
 STEPS: dict[str, Step] = {
@@ -40,10 +40,12 @@ STEPS: dict[str, Step] = {
     "flow at full size around small masks": Step(("flow.masked_dis.full_size=0",)),
     "places at rest": Step(function="vidinpaint.stages.resting.propagate_at_rest"),
     "choice between two motions under the mask": Step(
-        function="vidinpaint.stages.flow.follows_background", returns=False
+        function="vidinpaint.stages.flow.follows_background", instead=lambda *_: False
     ),
     "a second pass where flow is inconsistent": Step(("flow.passes=1",)),
-    "closing seams between sources": Step(function="vidinpaint.propagation.propagate.close_seams"),
+    "closing seams between sources": Step(  # colours are held so firmly that nothing bends them
+        function="vidinpaint.propagation.seams._screening", instead=lambda _, values: np.full_like(values, 1e6)
+    ),
     "reference frames": Step(("reference_frames.count=1",)),
     "patches (smooth synthesis instead)": Step(("inpaint.method=harmonic", "reference_frames.method=harmonic")),
     "lines that lead the patches": Step(("inpaint.patchmatch.lines=false", "reference_frames.patchmatch.lines=false")),
@@ -62,7 +64,7 @@ def measure(step: Step, frames: np.ndarray, masks: np.ndarray) -> tuple[float, f
     """PSNR in dB and deep feature distance over the masks, without a step."""
     with ExitStack() as stack:
         if step.function:
-            stack.enter_context(patch(step.function, return_value=step.returns))
+            stack.enter_context(patch(step.function, step.instead))
         result = vidinpaint.inpaint(frames, masks, settings=["check.retries=false", *step.settings])
     metrics = evaluate(result[::EVERY], frames[::EVERY], masks[::EVERY], [DeepFeatureDistance()])
     return round(metrics.psnr_masked or 0.0, 2), round(metrics.deep_feature_distance or 0.0, 4)

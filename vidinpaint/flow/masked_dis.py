@@ -15,7 +15,7 @@ import numpy as np
 from vidinpaint.core.settings import setting
 from vidinpaint.flow.interface import FlowMethod
 from vidinpaint.flow.inverse_search import PATCH, Strips, searched
-from vidinpaint.flow.masked_refinement import refined
+from vidinpaint.flow.masked_refinement import refined_where_known
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.numerics.threads import in_threads
@@ -94,7 +94,7 @@ class MaskedDis(FlowMethod):
         near = box.expanded(AROUND, AROUND, *size)
         fastest = int(max(np.abs(flow[near.slices]).max() for flow in flows))
         seen = near.expanded(fastest, fastest, *size)
-        if seen.width * seen.height > self.full_size or min(seen.width, seen.height) < PATCH:
+        if seen.area > self.full_size or min(seen.width, seen.height) < PATCH:
             return
         levels = [next(_levels(frame[seen.slices], mask[seen.slices], 0)) for frame, mask in zip(frames, masks)]
         improved = _improved(levels, [flow[seen.slices] for flow in flows], self.stride + 1, self.rounds)
@@ -108,7 +108,7 @@ def _improved(levels: Sequence[_Level], flows: list[np.ndarray], stride: int, ro
     strips = [Strips.of(*level) for level in levels]
     flows = [searched(strips[way], strips[1 - way], flow, stride) for way, flow in enumerate(flows)]
     return [
-        refined(one.grey, other.grey, one.known, other.known, flow, rounds)
+        refined_where_known(one.grey, other.grey, one.known, other.known, flow, rounds)
         for one, other, flow in zip(levels, levels[::-1], flows)
     ]
 

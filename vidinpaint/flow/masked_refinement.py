@@ -20,7 +20,7 @@ CROSS = cv2.getStructuringElement(cv2.MORPH_CROSS, (3, 3))
 ONE = np.float32(1)
 
 
-def refined(
+def refined_where_known(
     first: np.ndarray, second: np.ndarray, known: np.ndarray, second_known: np.ndarray, flow: np.ndarray, rounds: int
 ) -> np.ndarray:
     """Flow float32 (H, W, 2) from `first` to `second` after `rounds` of reweighting; a new array.

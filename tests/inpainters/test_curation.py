@@ -12,12 +12,19 @@ MASK[30:62, 36:66] = True
 
 
 def test_an_edge_that_patches_have_lost_comes_back_in_part() -> None:
-    truth = np.full((H, W, 3), 0.2, np.float32)
-    truth[46:] = 0.8
-    lost = np.where(MASK[..., None], np.float32(0.2), truth)
+    truth = 0.2 * texture(H, W)
+    lost = truth.copy()
+    truth[46:] += 0.6
+    lost[~MASK] = truth[~MASK]
     result = curated(lost, MASK)
     assert psnr(result, truth, MASK) > psnr(lost, truth, MASK) + 1
     assert np.array_equal(result[~MASK], truth[~MASK])
+
+
+def test_a_line_that_ends_at_the_mask_is_not_drawn_into_the_sky() -> None:
+    picture = np.full((H, W, 3), 0.2, np.float32)
+    picture[44:48, :36] = 0.9
+    assert np.abs(curated(picture, MASK) - picture)[:, 46:].max() < 0.01
 
 
 def test_texture_that_fits_keeps_its_contrast() -> None:

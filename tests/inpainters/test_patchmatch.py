@@ -12,7 +12,7 @@ from vidinpaint.inpainters.exemplar.matching import CHANNELS, finer_matches, imp
 from vidinpaint.inpainters.exemplar.patchmatch import PatchMatch, _guess
 from vidinpaint.inpainters.exemplar.pyramid import build_pyramid, clean_centres
 from vidinpaint.inpainters.exemplar.texture import GAIN, with_texture
-from vidinpaint.inpainters.exemplar.voting import relax, vote
+from vidinpaint.inpainters.exemplar.voting import Votes, relax, relax_up_to_edges, vote
 from vidinpaint.inpainters.interface import inpaint_array
 from vidinpaint.inpainters.pde.harmonic import Harmonic
 from vidinpaint.inpainters.scales import Layer
@@ -105,6 +105,15 @@ def test_a_copy_from_another_light_adapts_to_its_surroundings() -> None:
         guess = relax(guess, mask, vote(search, lit, mask, matches, np.zeros(len(search.y)), 1.0))
     difference = (guess - lit)[15:25, 10:20, :3]
     assert np.abs(difference).max() < 0.03  # the copy is 0.2 darker than its place
+
+
+def test_an_edge_that_votes_make_too_weak_gives_no_halo() -> None:
+    mask = box_mask(60, 60, 10, 10, 40)
+    image = np.full((60, 60, 3), 0.1, np.float32)
+    image[30:] = 0.9
+    votes = Votes(image, np.zeros_like(image), 0.5 * np.diff(image, axis=0, append=image[-1:]))
+    plain, tolerant = (np.abs(each(image, mask, votes)[10:26] - 0.1).max() for each in (relax, relax_up_to_edges))
+    assert tolerant < 0.02 < 0.06 < plain
 
 
 def test_pyramid_never_mixes_unknown_into_known_pixels() -> None:

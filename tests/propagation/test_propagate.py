@@ -205,3 +205,11 @@ def test_a_source_with_other_light_is_corrected_as_a_whole() -> None:
     masks[0, 20:44, 20:44] = True
     propagate(frames, masks, uniform_flow(2, 64, 64, 0.0))
     assert np.abs(frames[0] - truth).max() < 0.025
+
+
+def test_a_thing_in_other_light_leaves_no_glow_on_the_dark_beside_it() -> None:
+    frames, masks = np.full((2, 64, 64, 3), 0.1, np.float32), np.zeros((2, 64, 64), bool)
+    frames[0, 32:], frames[1, 32:] = 0.9, 0.7
+    masks[0, 16:48, 16:48] = True
+    propagate(frames, masks, uniform_flow(2, 64, 64, 0.0))
+    assert np.abs(frames[0, 16:32] - 0.1).max() < 0.01  # 0.09 if all neighbours are tied alike

@@ -6,10 +6,12 @@ nothing itself. It was trained on masks imposed on photos (`benchmarks/train_cur
 Inpainting at Modern Camera Resolution by Guided PatchMatch with Auto-Curation, section 3, which chooses whole pictures.
 """
 
+import cv2
 import numpy as np
 
 from vidinpaint.inpainters.interface import inpaint_array
 from vidinpaint.inpainters.pde.coherence import Coherence
+from vidinpaint.numerics.channels import channel_max, per_channel
 from vidinpaint.numerics.laplace import smooth_interpolation
 from vidinpaint.numerics.morphology import bounding_box, distance_outside
 from vidinpaint.numerics.threads import one_opencv_thread
@@ -22,6 +24,8 @@ CURATION = Weights(
 CHANNELS = 10
 MARGIN = 24  # pixels around the mask that the network sees
 MAX_DEPTH = 56  # pixels; it has seen no deeper masks
+KEPT_DETAIL = 0.6  # of the finest detail that it would take away: its measures reward blur
+PLAIN = 0.005  # contrast of a surface on which half of its change is made
 
 
 def curated(inpainted: np.ndarray, mask: np.ndarray) -> np.ndarray:
@@ -33,11 +37,25 @@ def curated(inpainted: np.ndarray, mask: np.ndarray) -> np.ndarray:
     if box:
         region = box.expanded(MARGIN, MARGIN, *mask.shape[::-1]).slices
         inside = np.ascontiguousarray(mask[region])
-        seen = candidates(np.ascontiguousarray(inpainted[region]), inside)
+        patches = np.ascontiguousarray(inpainted[region])
         with one_opencv_thread():
-            weighed = TiledNetwork(CURATION, "our network for curation", CHANNELS, 3)(seen)
-        result[region][inside] = np.clip(weighed[inside], 0, 1)
+            weighed = TiledNetwork(CURATION, "our network for curation", CHANNELS, 3)(candidates(patches, inside))
+        result[region][inside] = np.clip((patches + _limited(weighed - patches, patches))[inside], 0, 1)
     return result
+
+
+def _limited(change: np.ndarray, patches: np.ndarray) -> np.ndarray:
+    """The network's change of the patches, both float32 (H, W, 3), without what viewers notice more than it does.
+
+    That is the loss of fine texture, and any streak or glow on a plain surface, such as the sky.
+    """
+    change = change - KEPT_DETAIL * _finer_than(change, 1.0)
+    contrast = np.square(cv2.GaussianBlur(channel_max(np.abs(_finer_than(patches, 1.5))), (0, 0), 2.0))
+    return np.asarray(change * per_channel(contrast / (contrast + PLAIN**2)))
+
+
+def _finer_than(picture: np.ndarray, sigma: float) -> np.ndarray:
+    return np.asarray(picture - cv2.GaussianBlur(picture, (0, 0), sigma))
 
 
 def candidates(inpainted: np.ndarray, mask: np.ndarray) -> np.ndarray:

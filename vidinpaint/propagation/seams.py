@@ -1,11 +1,13 @@
 """Closing the seams between sources, and between propagated and known pixels: screened Poisson.
 
-Per frame, the inpainted pixels u minimise  sum |u(q) - u(p) - g(p, q)|^2 + lambda |u(p) - c(p)|^2  over neighbours p, q
-(Perez et al. 2003, Poisson image editing; the screening term of Bhat et al. 2008, Fourier analysis of the 2D screened
-Poisson equation). c is the fused colour; the guidance g is the difference of the candidates where both neighbours
-come from the same frame, else the source frame's own gradient. lambda is high where the two directions agree: there
-is no seam to close. Elsewhere it is low, so that a source with other light is corrected as a whole and not only along
-its border: otherwise it stands out as a shard.
+Per frame, the inpainted pixels u minimise  sum w |u(q) - u(p) - g(p, q)|^2 + lambda |u(p) - c(p)|^2  over neighbours p
+and q (Perez et al. 2003, Poisson image editing; the screening term of Bhat et al. 2008, Fourier analysis of the 2D
+screened Poisson equation). c is the fused colour; the guidance g is the difference of the candidates where both
+neighbours come from the same frame, else the source frame's own gradient. lambda is high where the two directions
+agree: there is no seam to close. Elsewhere it is low, so that a source with other light is corrected as a whole and not
+only along its border: otherwise it stands out as a shard. The tie w is weak across edges: an edge takes up the error of
+what is on one side, which would otherwise spread as a glow over the plain surface on the other (Tao, Johnson,
+Paris 2010, Error-tolerant Image Compositing, section 2.2).
 """
 
 from typing import NamedTuple
@@ -18,7 +20,9 @@ from vidinpaint.numerics.warping import all_known, sample_colour
 from vidinpaint.propagation.fuse import has_any, has_both
 from vidinpaint.propagation.trace import Candidates
 
-FLOOR = 0.003  # lambda that every pixel has; a correction reaches about 1 / sqrt(lambda) pixels
+FLOOR = 0.0001  # lambda that every pixel has
+FLOOR_PER_TIE = np.float32(0.00075)  # added; a correction reaches about 1 / sqrt(4 times this) pixels
+EDGE = np.float32(0.02)  # guidance across which a tie has a quarter of its strength
 AGREED = 2.0  # added where both directions agree
 AGREEMENT = 10 / 255  # colour difference over which that falls
 SWEEPS = 32  # at most
@@ -37,16 +41,18 @@ class _Sources(NamedTuple):
 
 
 class _Equations(NamedTuple):
-    """For each mask pixel:  u(pixel) = inverse * (right + sum of u over the joined neighbours).
+    """For each mask pixel:  u(pixel) = inverse * (right + sum of tie * u over the neighbours).
 
-    right    float32 (N, 3): all that is known: lambda c, minus the guidance, plus the colours of known neighbours
-    inverse  float32 (N,): of lambda plus the number of neighbours
-    joined   bool (N, 4): mask pixels beside this one, see `_neighbour`
+    right      float32 (N, 3): all that is known: lambda c, minus the guidance, plus the colours of known neighbours
+    inverse    float32 (N,): of lambda plus the ties to all neighbours
+    neighbour  uint32 (N, 4): entries of the mask pixels beside this one, see `_neighbour`; its own where there is none
+    tie        float32 (N, 4): to each of them, 0 where there is none
     """
 
     right: np.ndarray
     inverse: np.ndarray
-    joined: np.ndarray
+    neighbour: np.ndarray
+    tie: np.ndarray
 
 
 def close_seams(
@@ -67,10 +73,12 @@ def close_seams(
     """
     arrays = mask_pixels.arrays
     screening = _screening(weights, difference)
-    equations = _Equations(target * screening[:, None], screening.copy(), np.zeros((len(mask_pixels), 4), bool))
+    alone = np.arange(len(target), dtype=np.uint32)[:, None].repeat(4, 1)
+    equations = _Equations(target * screening[:, None], screening.copy(), alone, np.zeros(alone.shape, np.float32))
     sources = _Sources(pixels, unknown, candidates.frame, candidates.position, candidates.colour, weights)
-    run_in_ranges(_guide, len(index), arrays, index, sources, np.empty((len(index), 2, 3), np.float32), equations)
-    run_in_ranges(_solve, len(index), pixels, arrays, has_any(weights), target, equations, _relaxation(screening))
+    scratch = np.empty((len(index), 2, 3), np.float32)
+    run_in_ranges(_guide, len(index), arrays, index, sources, target, scratch, equations)
+    run_in_ranges(_solve, len(index), pixels, arrays, has_any(weights), target.copy(), equations, _omega(screening))
 
 
 def _screening(weights: np.ndarray, difference: np.ndarray) -> np.ndarray:
@@ -79,9 +87,9 @@ def _screening(weights: np.ndarray, difference: np.ndarray) -> np.ndarray:
     return np.asarray(FLOOR + agreed * has_both(weights), np.float32)
 
 
-def _relaxation(screening: np.ndarray) -> np.ndarray:
+def _omega(screening: np.ndarray) -> np.ndarray:
     """float32 (N,): the factor of successive over-relaxation that is best for each lambda (Young 1954)."""
-    return np.asarray(2 / (1 + np.sqrt(1 - (4 / (4 + screening)) ** 2)), np.float32)
+    return np.asarray(2 / (1 + np.sqrt(1 - (4 / (4 + 4 * FLOOR_PER_TIE + screening)) ** 2)), np.float32)
 
 
 @inner
@@ -112,11 +120,11 @@ def _source_step(sources, k, side, dx, dy, step):  # type: ignore[no-untyped-def
 
 
 @kernel
-def _guide(start, stop, mask_pixels, index, sources, scratch, equations):  # type: ignore[no-untyped-def]
+def _guide(start, stop, mask_pixels, index, sources, target, scratch, equations):  # type: ignore[no-untyped-def]
     """Complete the equations; what two mask pixels have between them is found once, from the first of them."""
     offsets, ys, xs = mask_pixels
     pixels, unknown, frame, _, colour, weight = sources
-    right, inverse, joined = equations
+    right, inverse, neighbour, ties = equations
     _, H, W = index.shape
     for t in range(start, stop):
         guidance, step = scratch[t]
@@ -154,59 +162,55 @@ def _guide(start, stop, mask_pixels, index, sources, scratch, equations):  # typ
                             total += w
                 if total <= 0:
                     continue
-                inverse[k] += np.float32(1)
+                root = EDGE / (EDGE + max(abs(guidance[0]), abs(guidance[1]), abs(guidance[2])) / total)
+                tie = root * root
+                inverse[k] += tie + tie * FLOOR_PER_TIE
                 for c in range(3):
                     guidance[c] /= total
-                    right[k, c] -= guidance[c]
+                    right[k, c] += tie * (FLOOR_PER_TIE * target[k, c] - guidance[c])
                 if j < 0:
                     for c in range(3):
-                        right[k, c] += pixels[t, y, x, c]
+                        right[k, c] += tie * pixels[t, y, x, c]
                     continue
-                inverse[j] += np.float32(1)
-                joined[k, direction] = joined[j, direction + 2] = True
+                inverse[j] += tie + tie * FLOOR_PER_TIE
+                neighbour[k, direction], neighbour[j, direction + 2] = j, k
+                ties[k, direction] = ties[j, direction + 2] = tie
                 for c in range(3):
-                    right[j, c] += guidance[c]
+                    right[j, c] += tie * (FLOOR_PER_TIE * target[j, c] + guidance[c])
         for k in range(offsets[t], offsets[t + 1]):
             inverse[k] = np.float32(1) / inverse[k]
 
 
 @kernel
-def _solve(start, stop, pixels, mask_pixels, found, target, equations, relaxation):  # type: ignore[no-untyped-def]
-    """Relax frame by frame, until the largest change is small."""
+def _solve(start, stop, pixels, mask_pixels, found, colour, equations, best_omega):  # type: ignore[no-untyped-def]
+    """Relax colour (N, 3) frame by frame, until the largest change is small, and write it into the pixels."""
     offsets, ys, xs = mask_pixels
-    right, inverse, joined = equations
+    right, inverse, neighbour, tie = equations
     for t in range(start, stop):
-        picture = pixels[t]
-        first, last = offsets[t], offsets[t + 1]
-        for k in range(first, last):
-            if found[k]:
-                for c in range(3):
-                    picture[ys[k], xs[k], c] = target[k, c]
+        first, last = np.uint64(offsets[t]), np.uint64(offsets[t + 1])  # unsigned: no test for negative indices
         for sweep in range(SWEEPS):
             largest = np.float32(0)
             fading = np.float32(1 - (sweep / SWEEPS) ** 4)  # over-relaxation to the end would leave ripples
             for k in range(first, last):
                 if not found[k]:
                     continue
-                red, green, blue = right[k]
-                for direction in range(4):
-                    if joined[k, direction]:
-                        y, x = _neighbour(direction, ys[k], xs[k])
-                        red += picture[y, x, 0]
-                        green += picture[y, x, 1]
-                        blue += picture[y, x, 2]
-                y, x = ys[k], xs[k]
-                omega = np.float32(1) + fading * (relaxation[k] - np.float32(1))
-                red = omega * (red * inverse[k] - picture[y, x, 0])
-                green = omega * (green * inverse[k] - picture[y, x, 1])
-                blue = omega * (blue * inverse[k] - picture[y, x, 2])
-                picture[y, x, 0] += red
-                picture[y, x, 1] += green
-                picture[y, x, 2] += blue
-                largest = max(largest, abs(red), abs(green), abs(blue))
+                red, green, blue = right[k, 0], right[k, 1], right[k, 2]
+                for direction in (0, 1, 3, 2):  # the left one has just been written, and is waited for last
+                    j, strength = neighbour[k, direction], tie[k, direction]
+                    red += strength * colour[j, 0]
+                    green += strength * colour[j, 1]
+                    blue += strength * colour[j, 2]
+                omega = np.float32(1) + fading * (best_omega[k] - np.float32(1))
+                red = omega * (red * inverse[k] - colour[k, 0])
+                green = omega * (green * inverse[k] - colour[k, 1])
+                blue = omega * (blue * inverse[k] - colour[k, 2])
+                colour[k, 0] += red
+                colour[k, 1] += green
+                colour[k, 2] += blue
+                largest = max(largest, max(abs(red), abs(green), abs(blue)))
             if largest < MAX_LAST_CHANGE:
                 break
         for k in range(first, last):
             if found[k]:
                 for c in range(3):
-                    picture[ys[k], xs[k], c] = min(max(picture[ys[k], xs[k], c], np.float32(0)), np.float32(1))
+                    pixels[t, ys[k], xs[k], c] = min(max(colour[k, c], np.float32(0)), np.float32(1))

@@ -47,7 +47,7 @@ from vidinpaint.inpainters.exemplar.matching import (
 from vidinpaint.inpainters.exemplar.pyramid import MIN_PATCHES, build_pyramid, clean_centres, usable_radius
 from vidinpaint.inpainters.exemplar.repeats import with_repeats
 from vidinpaint.inpainters.exemplar.texture import with_texture
-from vidinpaint.inpainters.exemplar.voting import relax, vote
+from vidinpaint.inpainters.exemplar.voting import relax_up_to_edges, vote
 from vidinpaint.inpainters.interface import ImageInpainter
 from vidinpaint.inpainters.pde.harmonic import Harmonic
 from vidinpaint.inpainters.scales import Layer, enlarged
@@ -58,7 +58,6 @@ log = logging.getLogger(__name__)
 
 TRUST = 0.5  # factor of the weight of guessed pixels in comparisons per pixel of depth
 SPREAD = 8.0  # of the votes, in units of the 75th percentile of the distances; with less, plain patches outvote edges
-SCREEN = 0.05  # see `relax`; with less, an edge that is lost becomes fog
 LAST_SPREAD = 0.02  # of the last votes, for a sharp result
 ROUGHNESS_DECAY = 0.5  # factor of the roughness per coarser size
 EXTRA_ROUNDS = 4  # per coarser size
@@ -181,7 +180,7 @@ def _inpainted(
     """The guess after a vote. Roughness is set as voted: unlike light, it does not continue across an edge."""
     scale = max(1.0, float(np.percentile(distances, 75)))  # at least one squared grey level
     votes = vote(search, guess, layer.mask, matches, distances, spread * scale)
-    result = relax(guess, layer.mask, votes, SCREEN)
+    result = relax_up_to_edges(guess, layer.mask, votes)
     result[layer.mask, 3] = votes.value[layer.mask, 3]
     return result
 

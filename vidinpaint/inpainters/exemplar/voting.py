@@ -14,6 +14,7 @@ from typing import NamedTuple
 import numpy as np
 
 from vidinpaint.inpainters.exemplar.matching import CHANNELS, Search
+from vidinpaint.numerics.channels import channel_max
 from vidinpaint.numerics.kernels import kernel, run_in_ranges
 
 DECAY = 0.8  # factor of the weight of a vote per pixel of depth of the centre of the patch
@@ -21,6 +22,9 @@ SCREEN = 0.01  # weight of a voted colour relative to a voted difference, which 
 SWEEPS = 12  # of relaxation: few suffice, as the coarser size provides the right colours over long distances
 MIN_WEIGHT = np.float32(1e-30)  # of a match and of a sum of weights: smaller numbers would underflow to zero
 OMEGA = 1.6  # of successive over-relaxation
+EDGE = 0.01  # voted difference across which two pixels are tied with a quarter of the strength
+TIED_SCREEN = 0.005  # as SCREEN, times the weaker tie of a pixel
+DETAIL_SCREEN, DETAIL_SWEEPS, DETAIL_OMEGA = 0.3, 4, 1.2  # reach a pixel or two
 
 
 class Votes(NamedTuple):
@@ -55,15 +59,35 @@ def vote(
     return votes
 
 
-def relax(image: np.ndarray, mask: np.ndarray, votes: Votes, screen: float = SCREEN) -> np.ndarray:
+def relax(image: np.ndarray, mask: np.ndarray, votes: Votes) -> np.ndarray:
     """A new image (H, W, C) that follows the votes under the mask: the solution of a screened Poisson equation.
 
-    It minimises the sum of squares of (differences - voted differences), plus `screen` times that of (values - voted
+    It minimises the sum of squares of (differences - voted differences), plus SCREEN times that of (values - voted
     values), by successive over-relaxation, alternately forward and backward.
     """
+    return _relaxed(image, mask, votes, np.ones((*mask.shape, 2), np.float32), SCREEN, SWEEPS, OMEGA)
+
+
+def relax_up_to_edges(image: np.ndarray, mask: np.ndarray, votes: Votes) -> np.ndarray:
+    """As `relax`, but where the votes do not fit together, edges take up the error instead of the surfaces beside them.
+
+    So a bright thing gets no halo, and a dark surface no glow (Tao, Johnson, Paris 2010, Error-tolerant Image
+    Compositing, section 2.2). Fine texture would lose contrast as edges do, and is put back in a second, short step.
+    """
+    sizes = np.dstack([channel_max(np.abs(differences[..., :3])) for differences in (votes.across, votes.down)])
+    ties = np.square(EDGE / (EDGE + sizes))
+    light = _relaxed(image, mask, votes, ties, TIED_SCREEN, SWEEPS, OMEGA)
+    held = votes._replace(value=light)
+    return _relaxed(light, mask, held, np.ones_like(ties), DETAIL_SCREEN, DETAIL_SWEEPS, DETAIL_OMEGA)
+
+
+def _relaxed(
+    image: np.ndarray, mask: np.ndarray, votes: Votes, ties: np.ndarray, screen: float, sweeps: int, omega: float
+) -> np.ndarray:
+    """ties float32 (H, W, 2): weights of the differences to the right and downwards."""
     y, x = (axis.astype(np.int32) for axis in np.nonzero(mask))
     result = image.copy()
-    _relax(result, votes, y, x, SWEEPS, np.float32(OMEGA), np.float32(screen))
+    _relax(result, votes, ties, y, x, sweeps, np.float32(omega), np.float32(screen))
     return result
 
 
@@ -100,23 +124,21 @@ def _vote(start, stop, image, votes, ys, xs, search, matches, weights):  # type:
 
 
 @kernel
-def _relax(image, votes, ys, xs, sweeps, omega, screen):  # type: ignore[no-untyped-def]
+def _relax(image, votes, ties, ys, xs, sweeps, omega, screen):  # type: ignore[no-untyped-def]
     value, across, down = votes
     height, width, channels = image.shape
+    none = np.float32(0)
     for sweep in range(sweeps):
         for n in range(len(ys)):
             k = n if sweep % 2 == 0 else len(ys) - 1 - n
             y, x = np.int64(ys[k]), np.int64(xs[k])
-            up, left, below, right = y > 0, x > 0, y < height - 1, x < width - 1
-            weight = screen + np.float32(int(up) + int(left) + int(below) + int(right))
+            top, first, bottom, last = max(y - 1, 0), max(x - 1, 0), min(y + 1, height - 1), min(x + 1, width - 1)
+            up, left = ties[top, x, 1] if top < y else none, ties[y, first, 0] if first < x else none
+            below, right = ties[y, x, 1] if bottom > y else none, ties[y, x, 0] if last > x else none
+            held = screen * min(ties[y, x, 0], ties[y, x, 1])
+            inverse = np.float32(1) / (held + up + left + below + right)
             for c in range(channels):
-                total = screen * value[y, x, c]
-                if up:
-                    total += image[y - 1, x, c] + down[y - 1, x, c]
-                if left:
-                    total += image[y, x - 1, c] + across[y, x - 1, c]
-                if below:
-                    total += image[y + 1, x, c] - down[y, x, c]
-                if right:
-                    total += image[y, x + 1, c] - across[y, x, c]
-                image[y, x, c] += omega * (total / weight - image[y, x, c])
+                total = held * value[y, x, c]
+                total += up * (image[top, x, c] + down[top, x, c]) + left * (image[y, first, c] + across[y, first, c])
+                total += below * (image[bottom, x, c] - down[y, x, c]) + right * (image[y, last, c] - across[y, x, c])
+                image[y, x, c] += omega * (total * inverse - image[y, x, c])

@@ -82,8 +82,9 @@ def test_the_report_names_the_selected_method_and_why(no_weights: Path, installe
     assert sum(note.startswith("flow: RAFT" if installed else "flow: DIS") for note in report.notes) == 1
 
 
-def test_beside_places_at_rest_motion_is_estimated_around_thin_masks_too() -> None:
+def test_beside_places_at_rest_motion_is_estimated_around_thin_masks_too(monkeypatch: pytest.MonkeyPatch) -> None:
     """Thin strokes leave no masked block in downscaled frames, and still need the motion around them."""
+    monkeypatch.setattr("vidinpaint.stages.flow.FEW_PIXELS", 0)
     frames, source = pan(4, 96, 256, 2.0), np.zeros((4, 96, 256), np.uint8)
     source[:, 80, 20:24], source[:, 10, 10] = Source.UNFILLED, Source.PROPAGATED
     flow = EstimateFlow(longest=128)(SimpleNamespace(width=256, height=96), MaskFit(), Canvas(frames, source))
@@ -96,6 +97,7 @@ def test_beside_places_at_rest_motion_is_estimated_around_thin_masks_too() -> No
 def test_fewer_patches_are_matched_only_around_thin_masks_in_large_frames(
     monkeypatch: pytest.MonkeyPatch, height: int, rows: int, sparse: bool
 ) -> None:
+    monkeypatch.setattr("vidinpaint.stages.flow.FEW_PIXELS", 0)
     used, around = set(), MaskedDis.estimate_around
     monkeypatch.setattr(
         MaskedDis, "estimate_around", lambda self, *clip: used.add(self.stride > 3) or around(self, *clip)
@@ -107,3 +109,22 @@ def test_fewer_patches_are_matched_only_around_thin_masks_in_large_frames(
     flow = EstimateFlow()(SimpleNamespace(width=height * 16 // 9, height=height), MaskFit(), Canvas(frames, source))
     assert used == {sparse}
     assert np.median(flow.forward[..., 0]) == pytest.approx(-4, abs=0.2)
+
+
+@pytest.mark.parametrize(("rows", "masked_frames", "step"), [(8, 3, 1), (8, 2, 2), (50, 3, 2)])
+def test_in_large_frames_only_the_strokes_of_a_logo_get_flow_at_full_size(
+    rows: int, masked_frames: int, step: int
+) -> None:
+    frames, source = pan(3, 160, 192, 2.0), np.full((3, 160, 192), Source.ORIGINAL, np.uint8)
+    source[:masked_frames, 40 : 40 + rows, 50:140] = Source.UNFILLED
+    assert EstimateFlow()(SimpleNamespace(width=1280, height=720), MaskFit(), Canvas(frames, source)).step == step
+
+
+def test_motion_that_bends_is_followed_under_strokes() -> None:
+    y, x = np.mgrid[:120, :160].astype(np.float32)
+    motion, world = 2 * np.sin(y / 12), pan(1, 120, 160, 0.0)[0]
+    frames = np.stack([cv2.remap(world, x - t * motion, y, cv2.INTER_CUBIC) for t in range(4)])
+    strokes = (x % 20 < 5) & (abs(x - 80) < 50) & (abs(y - 60) < 30)
+    source = np.repeat(np.where(strokes, Source.UNFILLED, Source.ORIGINAL).astype(np.uint8)[None], 4, 0)
+    flow = EstimateFlow()(SimpleNamespace(width=640, height=360), MaskFit(), Canvas(frames, source))
+    assert np.abs(flow.forward[..., 0] - motion)[:, strokes].mean() < 0.06  # 0.075 by planes and trajectories

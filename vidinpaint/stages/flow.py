@@ -16,7 +16,7 @@ from vidinpaint.core.settings import Settings, Table, setting
 from vidinpaint.core.window import Box
 from vidinpaint.flow.automatic import best_method
 from vidinpaint.flow.downscaling import LONGEST, downscaled, downscaling_steps
-from vidinpaint.flow.estimate import Guess, first_flow, refined_flow
+from vidinpaint.flow.estimate import Guess, continued_flow, first_flow, refined_flow
 from vidinpaint.flow.interface import FlowMethod
 from vidinpaint.flow.learned_completion import LearnedCompletion
 from vidinpaint.flow.second_pass import needs_second_pass
@@ -31,6 +31,8 @@ from vidinpaint.propagation.thin_parts import are_strokes, come_and_go
 from vidinpaint.weights.catalogue import portable
 
 MARGIN = 64  # pixels around what is unknown in which things may move
+FEW_PIXELS = 16_000_000
+"""Of all frames of a crop: up to so many, the strokes of a logo get flow of twice the size, for 300 MB at most."""
 AUTO, RAFT = "auto", "raft"
 
 
@@ -79,22 +81,29 @@ class EstimateFlow(Settings):
         unknown = at_rest.unfilled
         if not unknown.any():
             return FlowPair.zero(*unknown.shape)  # nobody needs it
-        steps = downscaling_steps(clip.width, clip.height, self.longest)
-        frames, unknown = downscaled(at_rest.pixels, unknown, steps)
         follows = follows_object(at_rest.source != Source.ORIGINAL)
+        strokes, subtitles = are_strokes(unknown, clip.height), come_and_go(unknown)
+        steps = downscaling_steps(clip.width, clip.height, self.longest)
+        if strokes and not (follows or subtitles) and unknown.size <= FEW_PIXELS:
+            steps = max(0, steps - 1)
+        frames, unknown = downscaled(at_rest.pixels, unknown, steps)
         method: FlowMethod = self._build_method(self.method).for_downscaled(steps)
-        strokes = are_strokes(unknown, clip.height >> steps)
         if steps and strokes and not follows:
             method = method.for_thin_masks()
-        is_text = strokes or come_and_go(unknown)  # what is beside it corrects it more cheaply than a second pass
-        passes = self.passes or (1 if is_text else 0)
+        # under text, what is beside it corrects it more cheaply than a second pass
+        passes = self.passes or (1 if strokes or subtitles else 0)
+
+        def estimate(frames: np.ndarray, mask: np.ndarray) -> FlowPair:
+            if strokes and passes == 1 and method.completes and not (follows or self.learned):
+                return continued_flow(method, frames, mask)
+            return self._estimate(method, frames, mask, follows, mask_fit.follows, passes)
+
         if not (at_rest.source == Source.PROPAGATED).any():
-            return self._estimate(method, frames, unknown, follows, mask_fit.follows, passes).scaled(1 << steps)
+            return estimate(frames, unknown).scaled(1 << steps)
         # the camera rests, and so does what is farther away
         around = _surroundings(at_rest.unfilled, steps, *unknown.shape[1:])
         region = (slice(None), *around.slices)
-        near, hidden = np.ascontiguousarray(frames[region]), np.ascontiguousarray(unknown[region])
-        flow = self._estimate(method, near, hidden, follows, mask_fit.follows, passes)
+        flow = estimate(np.ascontiguousarray(frames[region]), np.ascontiguousarray(unknown[region]))
         return flow.placed(around, *unknown.shape[1:]).scaled(1 << steps)
 
     def _estimate(

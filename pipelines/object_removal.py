@@ -17,6 +17,7 @@ from vidinpaint.stages.resting import PropagateAtRest
 from vidinpaint.stages.scan import Scan
 from vidinpaint.stages.sequences import CHECK_AND_WRITE, CROP
 from vidinpaint.stages.shadows import FindShadows, IncludeShadows, LiftShadow, MatchExposureOnce
+from vidinpaint.stages.surroundings import MeetSurroundings
 from vidinpaint.stages.thin_parts import WeighThinParts
 from vidinpaint.stages.things_behind import ShowThingsBehind
 
@@ -41,6 +42,7 @@ graph = Graph(
     completed=Inpaint(),
     background=WeighThinParts(),
     steady=ReduceFlicker(),
+    seamless=MeetSurroundings(),
     inpainted=ShowThingsBehind(),
     with_grain=Finish(),
     finished=LiftShadow(),

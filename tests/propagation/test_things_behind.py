@@ -35,7 +35,7 @@ def completed(scene: tuple[np.ndarray, ...], passing: bool = True) -> tuple[np.n
     ground, frames, walker, masks = scene
     pixels = np.where(masks[..., None], np.float32(np.nan), frames)  # what is masked must not be read
     flow = replace(FlowPair.zero(T, HEIGHT, WIDTH), background=True, passing=walker & ~masks if passing else None)
-    result = np.where(masks[..., None], ground, frames)
+    result = np.repeat(ground[None], T, 0)
     shown = show_things_behind(pixels, masks, flow, result, slice(0, T))
     return result, shown
 
@@ -50,9 +50,9 @@ def test_hidden_parts_are_shown(scene: tuple[np.ndarray, ...]) -> None:
 
 
 def test_only_masked_pixels_change(scene: tuple[np.ndarray, ...]) -> None:
-    _, frames, _, masks = scene
+    ground, _, _, masks = scene
     result, shown = completed(scene)
-    assert np.array_equal(result[~masks], frames[~masks])
+    assert not (result != ground)[~masks].any()
     assert not (shown & ~masks).any()
 
 
@@ -61,6 +61,14 @@ def test_nothing_changes_where_nothing_passes(scene: tuple[np.ndarray, ...]) -> 
     result, shown = completed(scene, passing=False)
     assert not shown.any()
     assert np.array_equal(result[masks], np.repeat(ground[None], T, 0)[masks])
+
+
+def test_what_looks_like_the_background_is_not_painted_over_it(scene: tuple[np.ndarray, ...]) -> None:
+    """As a plain road, which seems to move with the car on it."""
+    ground, frames, walker, masks = scene
+    flow = replace(FlowPair.zero(T, HEIGHT, WIDTH), background=True, passing=walker & ~masks)
+    background = np.where(masks[..., None], ground, frames)
+    assert not show_things_behind(frames, masks, flow, background, slice(0, T)).any()
 
 
 def test_ground_that_seems_to_leap_once_is_no_thing() -> None:

@@ -31,6 +31,7 @@ MIN_PIXELS, SOURCES = 40, 3  # of a hidden part that is shown, and frames of whi
 MOST_HIDDEN = 4.0  # times as much as the frame itself shows: where more is hidden, its place is a guess
 MOST_DRIFT = 8.0  # pixels by which a thing that is followed may have been lost
 DIFFERENT = 14  # of 255: less does not tell a thing from the ground
+MIN_DIFFERENT = 0.1  # of its pixels; a road had up to .03
 
 
 def show_things_behind(
@@ -41,13 +42,13 @@ def show_things_behind(
     pixels     float32 (T, H, W, 3) RGB in [0, 1], of one exposure; masked ones are never read
     masks      bool (T, H, W), True = the object that is removed
     flow       between the T frames, of the background where something passes by
-    completed  float32 (t, H, W, 3): the frames `owned` with the background under the masks
+    completed  float32 (t, H, W, 3): the frames `owned` with the background under the masks, and in place of what passes by
     """
     shown, greys, hidden = np.zeros(completed.shape[:3], bool), Greys(pixels, masks), dilate(masks, FRINGE)
     with one_opencv_thread():
         for thing in follow_things(greys, masks, flow):
             layer = _Layer(thing, pixels, hidden, greys)
-            if layer.is_thing():
+            if layer.is_thing() and layer.stands_out(completed, owned):
                 for number, t in enumerate(range(owned.start, owned.stop)):
                     layer.complete(t, masks[t], completed[number], shown[number])
     return shown
@@ -67,6 +68,23 @@ class _Layer:
         frames = np.flatnonzero(np.isfinite(self._places[:, 0]))[::EVERY]
         areas = [np.count_nonzero(own) for own in in_threads(self._own_pixels, frames)]
         return bool(np.median(areas) >= MIN_AREA * self._shape[0] * self._shape[1])
+
+    def stands_out(self, background: np.ndarray, owned: slice) -> bool:
+        """Whether it differs from the background, float32 (t, H, W, 3) in the frames `owned`; looks at some of them.
+
+        A plain road moves as the car beside it, too, for all that can be seen, and would be painted over the kerb.
+        """
+        differing = area = 0
+        for t in range(owned.start, owned.stop, EVERY):
+            own = self._own_pixels(t)
+            if own.any():
+                corner = self._corner + self._places[t]
+                picture, ground = (
+                    _shifted(one, corner, self._shape) for one in (self._pixels[t], background[t - owned.start])
+                )
+                differing += np.count_nonzero(_differs(picture, ground) & own)
+                area += np.count_nonzero(own)
+        return differing >= MIN_DIFFERENT * area
 
     @cached_property
     def _own(self) -> np.ndarray:
@@ -141,12 +159,16 @@ def _paint(
     inside = region.within(patch).slices
     ground, where = completed[region.slices], where[inside]
     picture = np.where(where[..., None], picture[inside], ground)
-    differs = np.abs(picture - ground).max(-1) > DIFFERENT / 255
-    part = cv2.morphologyEx(differs.astype(np.float32), cv2.MORPH_CLOSE, CLOSED) * where
+    part = cv2.morphologyEx(_differs(picture, ground).astype(np.float32), cv2.MORPH_CLOSE, CLOSED) * where
     # soft towards the ground, but not towards the mask's border, where the thing goes on
     weight = _soft(part) / np.maximum(_soft(where.astype(np.float32)), np.float32(1e-3)) * where
     ground += weight[..., None] * (picture - ground)
     shown[region.slices] |= weight > 0.5
+
+
+def _differs(picture: np.ndarray, ground: np.ndarray) -> np.ndarray:
+    """bool (h, w) of two pictures float32 (h, w, 3)."""
+    return np.asarray(np.abs(picture - ground).max(-1) > DIFFERENT / 255)
 
 
 def _frames_to_compare(own: np.ndarray, t: int) -> list[int]:

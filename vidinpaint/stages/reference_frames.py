@@ -59,7 +59,7 @@ class CompleteReferenceFrames(UsesInpainters):
 
     def __post_init__(self) -> None:
         super().__post_init__()
-        self._synthesis(outlined=False)
+        self._synthesis()
         parse_plates(self.clean_plates)
 
     def method_classes(self) -> dict[str, type]:
@@ -82,11 +82,11 @@ class CompleteReferenceFrames(UsesInpainters):
             frames = _shot_frames(clips, [masks.read(index, index + 1) for index in selected], passing)
             return [*frames, *self._plate_frames(reader, plan, shot, frames[0])]
 
-        return ReferenceSet(read, self._synthesis(mask_fit.follows))
+        return ReferenceSet(read, self._synthesis())
 
-    def _synthesis(self, outlined: bool) -> InpaintImage:
-        """What no reference frame shows; outlined: whether the masks outline objects: patches stay as they are."""
-        return image_synthesis(self.method, self.options, self.detail, self.curation and not outlined)
+    def _synthesis(self) -> InpaintImage:
+        """Inpaints what no reference frame shows."""
+        return image_synthesis(self.method, self.options, self.detail, self.curation)
 
     def _plate_frames(self, reader: Reader, plan: Plan, shot: int, frame: ShotFrame) -> list[ShotFrame]:
         """The clean plates of a shot, numbered like frames before it; frame: any one of the shot."""

@@ -19,14 +19,14 @@ class ShowThingsBehind:
     name: ClassVar[str] = "things_behind"
     phase: ClassVar[Phase] = "compute"
 
-    def __call__(self, at_rest: Canvas, flow: FlowPair, window: Window, steady: Canvas) -> Canvas:
+    def __call__(self, at_rest: Canvas, flow: FlowPair, window: Window, seamless: Canvas) -> Canvas:
         passing = flow.passing_pixels(*at_rest.source.shape[1:])
         if passing is None or not passing.any():
-            return steady
-        pixels, masks = steady.pixels.copy(), at_rest.source != Source.ORIGINAL
+            return seamless
+        pixels, masks = seamless.pixels.copy(), at_rest.source != Source.ORIGINAL
         shown = show_things_behind(at_rest.pixels, masks, flow, pixels, window.owned)
         return Canvas(
             pixels,
-            np.where(shown, np.uint8(Source.PROPAGATED), steady.source),
+            np.where(shown, np.uint8(Source.PROPAGATED), seamless.source),
             doubted=shown | passing[window.owned],
         )

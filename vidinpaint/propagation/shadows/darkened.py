@@ -2,8 +2,8 @@
 
 Each frame is compared with the background as other frames show it, from when the object was elsewhere. In a shadow the
 two differ by a gain alone, about the same for all colours; someone who walks past differs in other ways. Only what
-touches the object's mask is its own shadow. Where no other frame shows the background, the shadow of the frames just
-before and after decides, carried along with the object.
+touches the object's mask is its own shadow. The shadow of the frames just before and after, carried along with the
+object, decides where no other frame shows the background, and wherever the frame is darker: so its tip does not blink.
 """
 
 import cv2
@@ -39,10 +39,11 @@ def shadows(
     """
     compared = zip(frames, background, seen & ~masks, [_in_contact(mask) for mask in masks] & ~others)
     found = np.stack(in_threads(lambda one: _with_tips(*one), compared))
+    darker = channel_mean(frames) < MAX_GAIN * channel_mean(background)
 
     def shadow(t: int) -> np.ndarray:
         mask = masks[t]
-        dark = found[t] | ((_carried(found, seen, masks, t) | _umbra(frames[t], mask)) & ~seen[t])
+        dark = found[t] | _carried(found, seen, masks, t) & (darker[t] | ~seen[t]) | _umbra(frames[t], mask) & ~seen[t]
         own = parts_at(mask, dark | dilate(mask, CONTACT)) & dark
         return dilate(own | _gaps(mask | own), PENUMBRA) & ~(others[t] & ~found[t])
 

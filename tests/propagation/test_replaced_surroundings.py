@@ -1,0 +1,24 @@
+"""The result meets the pixels that are seen beside the mask, although these were replaced while it was made."""
+
+import numpy as np
+import pytest
+
+from tests.scenes import box_masks, texture
+from vidinpaint.propagation.replaced_surroundings import meet_surroundings
+
+MASKS = box_masks(1, 60, 80, (20, 15, 40, 30))
+FRAMES = 0.3 + 0.4 * texture(60, 80)[None]
+
+
+def test_a_faint_step_is_closed() -> None:
+    pixels = FRAMES - np.float32(0.04)
+    meet_surroundings(pixels, np.where(MASKS[..., None], np.float32(np.nan), FRAMES), MASKS)
+    assert np.abs(pixels - FRAMES)[0, 15, 20:60].max() < 0.005
+    assert np.array_equal(pixels[~MASKS], FRAMES[~MASKS] - np.float32(0.04))
+
+
+@pytest.mark.parametrize("darkened", [0.0, 0.2])
+def test_neither_edges_nor_a_shadow_beside_the_mask_spread(darkened: float) -> None:
+    pixels = FRAMES.copy()
+    meet_surroundings(pixels, FRAMES - np.float32(darkened), MASKS)
+    assert np.array_equal(pixels, FRAMES)

@@ -1,0 +1,43 @@
+"""`meet_surroundings`: inpainted pixels get the light of the pixels that viewers will see beside them.
+
+Stains and passing things beside a mask are replaced while it is inpainted, so that they are no sources, but only the
+mask is written. Where they were plain background after all, the mask would end in a faint, ragged step. Both pictures
+are known there, so their difference is the step itself, and no edge of the scene can be mistaken for it.
+"""
+
+import cv2
+import numpy as np
+
+from vidinpaint.numerics.channels import channel_max, per_channel
+from vidinpaint.numerics.laplace import push_pull
+from vidinpaint.numerics.morphology import bounding_box, dilate, distance_outside
+from vidinpaint.numerics.threads import in_threads
+
+BORDER = 2  # pixels beside a mask that are compared
+MAX_STEP = 20 / 255  # a larger difference is that of a shadow or a thing, which must not spread
+AVERAGED = (5, 5)  # pixels, so that grain does not spread either
+REACH = 12.0  # pixels over which the correction falls by a factor of e
+
+
+def meet_surroundings(pixels: np.ndarray, frames: np.ndarray, masks: np.ndarray) -> None:
+    """Correct the masked pixels, in place.
+
+    pixels, frames  float32 (T, H, W, 3) in [0, 1]: the result with all that was replaced, and the clip
+    masks           bool (T, H, W), True = what is removed
+    """
+
+    def meet(t: int) -> None:
+        box = bounding_box(masks[t])
+        if box:
+            region = (t, *box.expanded(BORDER, BORDER, *masks.shape[:0:-1]).slices)
+            pixels[region] = np.clip(pixels[region] + _correction(frames[region] - pixels[region], masks[region]), 0, 1)
+
+    in_threads(meet, range(len(pixels)))
+
+
+def _correction(step: np.ndarray, mask: np.ndarray) -> np.ndarray:
+    """float32 (H, W, 3), 0 outside the mask; step float32 (H, W, 3) counts only beside it."""
+    border = dilate(mask, BORDER, "square") & ~mask
+    faint = np.where((border & (channel_max(np.abs(step)) < MAX_STEP))[..., None], step, np.float32(0))
+    mean = cv2.blur(faint, AVERAGED) / per_channel(np.maximum(cv2.blur(border.astype(np.float32), AVERAGED), 1e-3))
+    return np.asarray(push_pull(mean, border) * per_channel(mask * np.exp((1 - distance_outside(mask)) / REACH)))

@@ -37,7 +37,8 @@ SHIFTS = {"static": (36, 20), "moving": (90, 40), "logo": (-180, 150), "blob": (
 LENGTH = 20  # frames per window
 MAX_FRAMES = 60  # per clip
 DAMAGE_INTERVAL = 12  # one of twelve windows has each damage; all are measured as truth
-SUSPECT, BAD = 99, 99.8  # percentiles of the truth
+SUSPECT, BAD = 99.3, 99.8  # percentiles of the truth
+BAD_MARGIN = 1.2  # on the logarithm: so rare a percentile rests on two windows, and the next clip exceeds it
 COMPARED_FRAMES = 5  # frames from one to the next that is compared with the truth by deep features
 Damage = Callable[[np.ndarray, np.ndarray], np.ndarray]
 
@@ -178,7 +179,7 @@ def limits(rows: list[dict]) -> dict[str, dict[str, float]]:
     for name in FAULTS:
         values = [row.get(name, 0.0) for row in truths]
         suspect, bad = np.percentile(values, [SUSPECT, BAD])
-        found[name] = {"suspect": round(float(suspect), 3), "bad": round(float(bad), 3)}
+        found[name] = {"suspect": round(float(suspect), 3), "bad": round(BAD_MARGIN * float(bad), 3)}
     return found
 
 

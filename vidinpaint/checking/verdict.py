@@ -25,8 +25,8 @@ class Fault:
     """One way in which inpainting is noticed.
 
     log_ratio  from the measures to the logarithm of how far off they are; 0 or less is no fault
-    suspect    ratio from which a crop is suspect; all faults together find 3 of 100 crops suspect that hold the truth
-    bad        ratio from which a crop is bad; all faults together find 1 of 100 crops bad that hold the truth
+    suspect    ratio from which a crop is suspect; all faults together find 2 to 5 of 100 crops suspect that hold the truth
+    bad        ratio from which a crop is bad; all faults together find up to 2 of 100 crops bad that hold the truth
     sentence   describes the fault, with the ratio as {}
     excused    whether soft synthesis of what no frame shows causes it on purpose: then a crop that is mostly
                synthesised is suspect at most
@@ -59,21 +59,21 @@ def _of(measure: str, sign: int) -> Callable[[Measures], float | None]:
 
 FAULTS: Mapping[str, Fault] = {
     "seam": Fault(
-        _of("seam", 1), 1.1, 1.13,
+        _of("seam", 1), 1.11, 1.18,
         "a seam is visible: brightness steps across the mask's border are {:.2f} times as large as those next to it",
         advice="a larger mask (--grow 4), or --shadows if something is dark beside it",
     ),
     "unsteady": Fault(
-        _inside_to_ring("warp_error", 1), 1.75, 2,
+        _inside_to_ring("warp_error", 1), 1.76, 2.25,
         "the result flickers: it changes {:.1f} times as much from frame to frame as its surroundings",
     ),
     "frozen": Fault(
-        _inside_to_ring("flicker", -1), 2.2, 2.8,
+        _inside_to_ring("flicker", -1), 2.4, 2.8,
         "the result is frozen: its surroundings change {:.1f} times as much from frame to frame", excused=True,
         advice="--set inpaint.method=video_patchmatch, if water, smoke or leaves move there",
     ),
     "soft": Fault(
-        _of("sharpness", -1), 1.7, 2,
+        _of("sharpness", -1), 1.8, 2.1,
         "the result is blurred: its surroundings are {:.1f} times as sharp", excused=True,
     ),
     "invented": Fault(
@@ -81,7 +81,7 @@ FAULTS: Mapping[str, Fault] = {
         advice="a smaller mask, or a longer part of the clip that shows the place without the object",
     ),
     "harsh": Fault(
-        _of("sharpness", 1), 1.75, 2.25, "the result is too sharp: it is {:.1f} times as sharp as its surroundings",
+        _of("sharpness", 1), 1.75, 2.7, "the result is too sharp: it is {:.1f} times as sharp as its surroundings",
         advice="a mask in all frames that show what should go: others bring it back",
     ),
 }  # fmt: skip

@@ -21,6 +21,7 @@ from tqdm import tqdm
 import vidinpaint
 from vidinpaint.evaluation.metrics import evaluate
 from vidinpaint.evaluation.perceptual.deep_feature_distance import DeepFeatureDistance
+from vidinpaint.inpainters.exemplar.voting import relax
 
 RESULTS = Path(__file__).parent / "results"
 CLIPS = "tennis,schoolgirls,cups,running_car,reef,street_static,kite_surf,coast_drone"
@@ -49,6 +50,9 @@ STEPS: dict[str, Step] = {
     "reference frames": Step(("reference_frames.count=1",)),
     "patches (smooth synthesis instead)": Step(("inpaint.method=harmonic", "reference_frames.method=harmonic")),
     "lines that lead the patches": Step(("inpaint.patchmatch.lines=false", "reference_frames.patchmatch.lines=false")),
+    "edges that take up the errors of patches": Step(
+        function="vidinpaint.inpainters.exemplar.patchmatch.relax_up_to_edges", instead=relax
+    ),
     "periodic patterns": Step(("inpaint.patchmatch.repeats=false", "reference_frames.patchmatch.repeats=false")),
     "curation": Step(("inpaint.curation=false", "reference_frames.curation=false")),
     "reducing flicker": Step(("flicker.on=false",)),

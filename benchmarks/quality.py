@@ -2,7 +2,9 @@
 
     python benchmarks/quality.py [--shared ../shared] [--clips tennis,coffee] [--masks static,logo] [--size 432x240]
 
-By default all development clips at their own sizes, which takes hours: `--resume` goes on with what is in the result.
+By default all development clips at their own sizes, which takes hours: `--resume` goes on with what is in the result,
+and `--one-each` gives every clip one kind of mask, in turn. `--keep` stores what the first script made, which is slow
+and never changes, and takes it from there the next time.
 For every case and method: PSNR and deep feature distance over the masks, SSIM of whole frames, warping error relative
 to that of the truth, fine detail relative to that of the truth, seconds per frame. Writes them to
 benchmarks/results/quality.json after every case, a picture of each case to build/quality, and prints a Markdown table.
@@ -12,6 +14,7 @@ import argparse
 import json
 import time
 from collections.abc import Callable
+from itertools import cycle
 from pathlib import Path
 
 import cv2
@@ -52,6 +55,20 @@ def measure(result: np.ndarray, truth: np.ndarray, masks: np.ndarray) -> Row:
     }
 
 
+def timed(method: Method, frames: np.ndarray, masks: np.ndarray, kept: Path | None) -> tuple[np.ndarray, float]:
+    """The result and its seconds per frame; kept: a file that holds them, or is written."""
+    if kept and kept.exists():
+        with np.load(kept) as stored:
+            return stored["result"], float(stored["seconds"])
+    begin = time.perf_counter()
+    result = method(frames, masks)
+    seconds = round((time.perf_counter() - begin) / len(frames), 4)
+    if kept:
+        kept.parent.mkdir(parents=True, exist_ok=True)
+        np.savez(kept, result=result, seconds=seconds)
+    return result, seconds
+
+
 def table(rows: list[Row], methods: list[str]) -> str:
     """Markdown: a line a case, and the means for each kind of mask."""
     columns = [("PSNR, dB", "psnr"), ("feature distance", "deep")]
@@ -75,13 +92,15 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--shared", default="../shared")
     parser.add_argument("--clips", default="", help="names with commas between them; all by default")
-    parser.add_argument("--masks", default="static,moving,logo,blob")
+    parser.add_argument("--masks", default="moving,static,logo,blob")
     parser.add_argument("--size", default="0x0", help="such as 432x240; by default each clip's own")
     parser.add_argument("--frames", type=int, default=40)
     parser.add_argument("--config", default="balanced")
     parser.add_argument("--set", action="append", default=[])
     parser.add_argument("--result", default="quality.json", help="name of the file in results")
     parser.add_argument("--resume", action="store_true", help="keep the cases that the result already has")
+    parser.add_argument("--one-each", action="store_true", help="one kind of mask for each clip")
+    parser.add_argument("--keep", action="store_true", help="store the first script's results, and use stored ones")
     options = parser.parse_args()
     shared = shared_folder(options.shared)
     first_script = load_prototype(shared)
@@ -99,7 +118,10 @@ def main() -> None:
     rows: list[Row] = json.loads(result_path.read_text()) if options.resume and result_path.exists() else []
     done = {(row["clip"], row["masks"]) for row in rows}
     names = options.clips.split(",") if options.clips else list(paths)
-    cases = [(clip, kind) for clip in names for kind in options.masks.split(",") if (clip, kind) not in done]
+    kinds = options.masks.split(",")
+    in_turn = {clip: [kind] for clip, kind in zip(paths, cycle(kinds))}
+    cases = [(clip, kind) for clip in names for kind in (in_turn[clip] if options.one_each else kinds)]
+    cases = [case for case in cases if case not in done]
     for kind in ("moving", "static") if cases else ():  # compiles kernels
         warm_up = load_clip(paths["coffee"], 8), masks_of(kind, clips, 8)
         for method in methods.values():
@@ -107,12 +129,12 @@ def main() -> None:
     for clip, kind in tqdm(cases, unit="case"):
         frames = load_clip(paths[clip], options.frames, width, height)
         masks = scaled_masks(masks_of(kind, clips, len(frames)), frames.shape[2], frames.shape[1])
-        row: Row = {"clip": clip, "masks": kind}
+        row: Row = {"clip": clip, "masks": kind, "size": f"{frames.shape[2]}x{frames.shape[1]}"}
         results = {}
         for name, method in methods.items():
-            begin = time.perf_counter()
-            results[name] = method(frames, masks)
-            row[f"{name}_seconds"] = round((time.perf_counter() - begin) / len(frames), 4)
+            kept = PICTURES / f"{clip}_{kind}_{options.size}_{len(frames)}.npz"
+            is_kept = options.keep and method is first
+            results[name], row[f"{name}_seconds"] = timed(method, frames, masks, kept if is_kept else None)
             row |= {f"{name}_{key}": value for key, value in measure(results[name], frames, masks).items()}
         contact_sheet(PICTURES / f"{clip}_{kind}.jpg", {**results, "truth": frames}, masks)
         rows.append(row)

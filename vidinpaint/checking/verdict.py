@@ -25,8 +25,8 @@ class Fault:
     """One way in which inpainting is noticed.
 
     log_ratio  from the measures to the logarithm of how far off they are; 0 or less is no fault
-    suspect    ratio from which a crop is suspect; all faults together find 2 to 5 of 100 crops suspect that hold the truth
-    bad        ratio from which a crop is bad; all faults together find up to 2 of 100 crops bad that hold the truth
+    suspect    ratio from which a crop is suspect; together they find 2 to 5 of 100 crops suspect that hold the truth
+    bad        ratio from which a crop is bad; together they find up to 2 of 100 crops bad that hold the truth
     sentence   describes the fault, with the ratio as {}
     excused    whether soft synthesis of what no frame shows causes it on purpose: then a crop that is mostly
                synthesised is suspect at most

@@ -42,7 +42,7 @@ def show_things_behind(
     pixels     float32 (T, H, W, 3) RGB in [0, 1], of one exposure; masked ones are never read
     masks      bool (T, H, W), True = the object that is removed
     flow       between the T frames, of the background where something passes by
-    completed  float32 (t, H, W, 3): the frames `owned` with the background under the masks, and in place of what passes by
+    completed  float32 (t, H, W, 3): the frames `owned`, with the background in place of masks and passing things
     """
     shown, greys, hidden = np.zeros(completed.shape[:3], bool), Greys(pixels, masks), dilate(masks, FRINGE)
     with one_opencv_thread():
@@ -82,8 +82,8 @@ class _Layer:
                 picture, ground = (
                     _shifted(one, corner, self._shape) for one in (self._pixels[t], background[t - owned.start])
                 )
-                differing += np.count_nonzero(_differs(picture, ground) & own)
-                area += np.count_nonzero(own)
+                differing += int((_differs(picture, ground) & own).sum())
+                area += int(own.sum())
         return differing >= MIN_DIFFERENT * area
 
     @cached_property

@@ -133,8 +133,8 @@ def _relax(image, votes, ties, ys, xs, sweeps, omega, screen):  # type: ignore[n
             k = n if sweep % 2 == 0 else len(ys) - 1 - n
             y, x = np.int64(ys[k]), np.int64(xs[k])
             top, first, bottom, last = max(y - 1, 0), max(x - 1, 0), min(y + 1, height - 1), min(x + 1, width - 1)
-            up, left = ties[top, x, 1] if top < y else none, ties[y, first, 0] if first < x else none
-            below, right = ties[y, x, 1] if bottom > y else none, ties[y, x, 0] if last > x else none
+            up, left = ties[top, x, 1] if y > 0 else none, ties[y, first, 0] if x > 0 else none
+            below, right = ties[y, x, 1] if y < height - 1 else none, ties[y, x, 0] if x < width - 1 else none
             held = screen * min(ties[y, x, 0], ties[y, x, 1])
             inverse = np.float32(1) / (held + up + left + below + right)
             for c in range(channels):

@@ -32,7 +32,7 @@ from vidinpaint.weights.catalogue import portable
 
 MARGIN = 64  # pixels around what is unknown in which things may move
 FEW_PIXELS = 16_000_000
-"""Of all frames of a crop: up to so many, the strokes of a logo get flow of twice the size, for 300 MB at most."""
+"""Of all frames of a crop: up to so many, the strokes of a logo get flow of twice the size: 18 more bytes each."""
 AUTO, RAFT = "auto", "raft"
 
 

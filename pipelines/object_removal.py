@@ -13,11 +13,11 @@ from vidinpaint.stages.mask_fit import FitMasks, MeasureFit
 from vidinpaint.stages.plan import MakePlan
 from vidinpaint.stages.propagate import Propagate
 from vidinpaint.stages.reference_frames import CompleteReferenceFrames
+from vidinpaint.stages.replaced_surroundings import MeetSurroundings
 from vidinpaint.stages.resting import PropagateAtRest
 from vidinpaint.stages.scan import Scan
 from vidinpaint.stages.sequences import CHECK_AND_WRITE, CROP
 from vidinpaint.stages.shadows import FindShadows, IncludeShadows, LiftShadow, MatchExposureOnce
-from vidinpaint.stages.surroundings import MeetSurroundings
 from vidinpaint.stages.thin_parts import WeighThinParts
 from vidinpaint.stages.things_behind import ShowThingsBehind
 

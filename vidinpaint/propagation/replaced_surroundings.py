@@ -5,17 +5,17 @@ mask is written. Where they were plain background after all, the mask would end 
 are known there, so their difference is the step itself, and no edge of the scene can be mistaken for it.
 """
 
-import cv2
 import numpy as np
 
 from vidinpaint.numerics.channels import channel_max, per_channel
 from vidinpaint.numerics.laplace import push_pull
+from vidinpaint.numerics.local_mean import local_mean
 from vidinpaint.numerics.morphology import bounding_box, dilate, distance_outside
 from vidinpaint.numerics.threads import in_threads
 
 BORDER = 2  # pixels beside a mask that are compared
 MAX_STEP = 20 / 255  # a larger difference is that of a shadow or a thing, which must not spread
-AVERAGED = (5, 5)  # pixels, so that grain does not spread either
+SIGMA = 1.4  # pixels that are averaged, so that grain does not spread either
 REACH = 12.0  # pixels over which the correction falls by a factor of e
 
 
@@ -39,5 +39,5 @@ def _correction(step: np.ndarray, mask: np.ndarray) -> np.ndarray:
     """float32 (H, W, 3), 0 outside the mask; step float32 (H, W, 3) counts only beside it."""
     border = dilate(mask, BORDER, "square") & ~mask
     faint = np.where((border & (channel_max(np.abs(step)) < MAX_STEP))[..., None], step, np.float32(0))
-    mean = cv2.blur(faint, AVERAGED) / per_channel(np.maximum(cv2.blur(border.astype(np.float32), AVERAGED), 1e-3))
+    mean = local_mean(faint, border, SIGMA)
     return np.asarray(push_pull(mean, border) * per_channel(mask * np.exp((1 - distance_outside(mask)) / REACH)))

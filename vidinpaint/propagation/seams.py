@@ -7,7 +7,7 @@ neighbours come from the same frame, else the source frame's own gradient. lambd
 agree: there is no seam to close. Elsewhere it is low, so that a source with other light is corrected as a whole and not
 only along its border: otherwise it stands out as a shard. The tie w is weak across edges: an edge takes up the error of
 what is on one side, which would otherwise spread as a glow over the plain surface on the other (Tao, Johnson,
-Paris 2010, Error-tolerant Image Compositing, section 2.2).
+Paris 2010, Error-tolerant Image Compositing).
 """
 
 from typing import NamedTuple

@@ -72,7 +72,7 @@ def relax_up_to_edges(image: np.ndarray, mask: np.ndarray, votes: Votes) -> np.n
     """As `relax`, but where the votes do not fit together, edges take up the error instead of the surfaces beside them.
 
     So a bright thing gets no halo, and a dark surface no glow (Tao, Johnson, Paris 2010, Error-tolerant Image
-    Compositing, section 2.2). Fine texture would lose contrast as edges do, and is put back in a second, short step.
+    Compositing). Fine texture would lose contrast as edges do, and is put back in a second, short step.
     """
     sizes = np.dstack([channel_max(np.abs(differences[..., :3])) for differences in (votes.across, votes.down)])
     ties = np.square(EDGE / (EDGE + sizes))

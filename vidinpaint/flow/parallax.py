@@ -9,7 +9,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.numerics.channels import lengths
-from vidinpaint.numerics.laplace import smooth_interpolation
+from vidinpaint.numerics.laplace import ROUGH, smooth_interpolation
 from vidinpaint.numerics.local_mean import local_mean
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import in_threads
@@ -43,4 +43,4 @@ def _parallax(plane: np.ndarray, flow: np.ndarray, near: np.ndarray) -> np.ndarr
     difference = flow - plane
     most = np.maximum(MOST, MOST_SHARE * lengths(plane))
     unknown = near | dilate(lengths(difference) > most, CLEAR)
-    return np.asarray(smooth_interpolation(local_mean(difference, ~unknown, SIGMA)[None], unknown[None])[0])
+    return np.asarray(smooth_interpolation(local_mean(difference, ~unknown, SIGMA)[None], unknown[None], ROUGH)[0])

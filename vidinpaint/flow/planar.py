@@ -14,7 +14,7 @@ from vidinpaint.numerics.kernels import inner, kernel, run_in_ranges
 from vidinpaint.numerics.median import median
 from vidinpaint.numerics.threads import in_threads
 
-GRID = 5  # pixels between samples
+MIN_GRID, SAMPLES = 5, 1200  # pixels between samples at least, and about how many there are at most
 NEAR = 40.0  # pixels over which the weight falls by a factor of e
 FAR_WEIGHT = 0.03  # weight far from the mask
 STEPS = 8  # of reweighting
@@ -32,13 +32,14 @@ def fit_planar(flow: np.ndarray, known: np.ndarray) -> np.ndarray:
 
 def _fitted(flow: np.ndarray, known: np.ndarray) -> np.ndarray:
     """float64 (8,): the parameters of one field."""
-    (H, W), samples, plane = known.shape, (slice(GRID // 2, None, GRID),) * 2, np.zeros(8)
+    grid = max(MIN_GRID, round(np.sqrt(known.size / SAMPLES)))
+    (H, W), samples, plane = known.shape, (slice(grid // 2, None, grid),) * 2, np.zeros(8)
     rows, columns = np.nonzero(known[samples])
     if len(rows) < MIN_SAMPLES:
         return plane
     steps = cv2.distanceTransform(known[samples].astype(np.uint8), cv2.DIST_L2, 3)[rows, columns].astype(np.float64)
-    weight = base = np.exp(-GRID * (steps - 0.5) / NEAR) + FAR_WEIGHT
-    y, x = GRID // 2 + GRID * rows, GRID // 2 + GRID * columns
+    weight = base = np.exp(-grid * (steps - 0.5) / NEAR) + FAR_WEIGHT
+    y, x = grid // 2 + grid * rows, grid // 2 + grid * columns
     points = np.column_stack([(x - W / 2) / W, (y - H / 2) / W, flow[y, x]])
     residual = np.empty_like(weight)
     for _ in range(STEPS):

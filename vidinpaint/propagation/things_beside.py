@@ -12,7 +12,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.numerics.channels import channel_max
-from vidinpaint.numerics.morphology import dilate, parts_at
+from vidinpaint.numerics.morphology import bounding_box, dilate, parts_at
 from vidinpaint.numerics.threads import in_threads
 
 AVERAGED = 3  # pixels; size of the neighbourhoods that are compared
@@ -89,11 +89,13 @@ def _recognised(things: Iterable[np.ndarray], masks: np.ndarray, apart: int = AP
 
 def _differing(frame: np.ndarray, background: np.ndarray, compared: np.ndarray) -> np.ndarray:
     """bool (H, W): where a frame is not as its background, of what is compared."""
-    if not compared.any():
-        return compared
-    difference = _difference(frame, background, compared)
-    usual = float(np.median(difference[compared]))
-    return np.asarray(compared & (difference > max(MIN_DIFFERENCE, MIN_RATIO * usual)))
+    differing, box = compared.copy(), bounding_box(compared)
+    if box:
+        region = box.expanded(AVERAGED, AVERAGED, *compared.shape[::-1]).slices
+        difference = _difference(frame[region], background[region], compared[region])
+        usual = float(np.median(difference[compared[region]]))
+        differing[region] &= difference > max(MIN_DIFFERENCE, MIN_RATIO * usual)
+    return differing
 
 
 def _difference(frame: np.ndarray, background: np.ndarray, compared: np.ndarray) -> np.ndarray:

@@ -151,9 +151,10 @@ def _found(
 
     A shadow whose gain can be told is not among it; that gain is returned, too, or None.
     """
-    found, around, gain = np.zeros_like(masks), None, None
+    found, flow, gain = np.zeros_like(masks), None, None
     searched = _lower_parts(masks) if ground_only and not tracked else np.ones_like(masks)
-    passing = passing_by(flow_around(FLOW, frames, masks), masks)
+    around = flow_around(FLOW, frames, masks)
+    passing = passing_by(around, masks)
     others = apart(passing, masks)  # the rest is the object's own shadow
     for number in range(ROUNDS):
         joined = masks | found
@@ -163,20 +164,21 @@ def _found(
         propagate_at_rest(pixels, unknown)
         missing = unknown & ~joined & searched  # what is under the masks is not compared
         if missing.any():
-            around = around or flow_around(FLOW, pixels, unknown)  # without the shadow, which moves with the object
-            flow = background_flow(around, unknown)
+            flow = flow or background_flow(around, unknown)
             propagate_once(pixels, missing, flow, STRICT, doubted=unknown)
             if has_shadow and not number:
                 gain = shadow_gain(frames, masks, flow.forward, ROUNDS * reach)
         seen = near & searched & ~joined & ~others & ~missing
         things = ThingsBeside(frames, pixels, joined, seen)
         if has_shadow and gain is None:
-            dark = shadows(frames, pixels, joined, seen, things.others()) & ~others
+            dark = shadows(frames, pixels, masks, seen, things.others(), found) & ~others
             found |= dark & _lower_parts(joined) if ground_only else dark
         if tracked:
             found |= things.missed_parts() & ~passing & ~others
-        if np.count_nonzero(found & ~dilate(joined, reach * 3 // 4)) <= FEW * np.count_nonzero(masks):
+        far = found & ~dilate(joined, reach * 3 // 4)
+        if np.count_nonzero(far) <= FEW * np.count_nonzero(masks):
             break
+        searched &= dilate(far, reach, "square")
     return found, gain
 
 

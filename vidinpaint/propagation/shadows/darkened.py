@@ -1,10 +1,14 @@
 """`shadows`: what an object darkens beside its mask, while the ground shows through: cast and contact shadows.
 
 Each frame is compared with the background as other frames show it, from when the object was elsewhere. In a shadow the
-two differ by a gain alone, about the same for all colours; someone who walks past differs in other ways. Only what
-touches the object's mask is its own shadow. The shadow of the frames just before and after, carried along with the
-object, decides where no other frame shows the background, and wherever the frame is darker: so its tip does not blink.
+two differ by a gain alone, about the same for all colours; someone who walks past differs in other ways. A shadow only
+darkens, whereas waves, crowds and a background that is a little out of place make as much brighter: so what is brighter
+tells how much darker a shadow has to be. Only what touches the object's mask is its own shadow. The shadow of the
+frames just before and after, carried along with the object, decides where no other frame shows the background, and
+wherever the frame is darker: so its tip does not blink.
 """
+
+from typing import NamedTuple
 
 import cv2
 import numpy as np
@@ -19,16 +23,34 @@ MAX_GAIN = 0.93  # of a shadow; a fainter one is not seen
 MIN_GAIN = 0.12  # of a shadow away from its object; what is darker there is an object itself
 MAX_UNEXPLAINED = 0.5  # of the difference to the background that a gain may leave
 MAX_TINT = 1.28  # largest ratio of the gains of two colours
-CALM, MAX_BRIGHTER = 41, 0.15  # pixels of a neighbourhood; how much of it may be brighter, relative to what is darker
+AROUND, DEVIATIONS = 41, 2.5  # pixels in which chance differences are measured; times that a shadow exceeds them
+BLACK = 0.01  # added to every brightness, so that the noise of the darkest places has no large logarithm
 CONTACT, UNDER = 5, 12  # pixels beside and below an object in which all that is darker than the ground is its shadow
-MAX_UMBRA = 0.35  # brightness of the dark under an object, relative to the mean of the frame
+MAX_UMBRA, MAX_UMBRA_TO_GROUND = 0.35, 0.5
+"""Brightness of the dark under an object, relative to the mean of the frame, and to the ground farther away."""
 GAP = np.ones((9, 9), np.uint8)  # what fits into it between an object and its shadow is too dark to show any ground
 PENUMBRA = 3  # pixels around a shadow that are still a little darker
 NEIGHBOURS = 6  # frames before and after that decide where a frame cannot be compared
 
 
+class _Darkening(NamedTuple):
+    """Of a frame against its background, in neighbourhoods of `AVERAGED` pixels (index 0) and of `TIP` (index 1).
+
+    depth     float32 (2, H, W): the logarithm of the ratio of their brightness, positive where the frame is darker
+    possible  bool (2, H, W): where they were compared, and differ as in a shadow
+    """
+
+    depth: np.ndarray
+    possible: np.ndarray
+
+
 def shadows(
-    frames: np.ndarray, background: np.ndarray, masks: np.ndarray, seen: np.ndarray, others: np.ndarray
+    frames: np.ndarray,
+    background: np.ndarray,
+    masks: np.ndarray,
+    seen: np.ndarray,
+    others: np.ndarray,
+    earlier: np.ndarray | None = None,
 ) -> np.ndarray:
     """bool (T, H, W): shadows that touch a mask, and the mask's border beside them.
 
@@ -36,16 +58,26 @@ def shadows(
     masks               bool (T, H, W), True = the object that is removed
     seen                bool (T, H, W): where `background` is known, in the surroundings of the masks
     others              bool (T, H, W): things that pass by, see `ThingsBeside`
+    earlier             bool (T, H, W): shadows that were found before, from which others may go on. Default: none
     """
-    compared = zip(frames, background, seen & ~masks, [_in_contact(mask) for mask in masks] & ~others)
-    found = np.stack(in_threads(lambda one: _with_tips(*one), compared))
-    darker = channel_mean(frames) < MAX_GAIN * channel_mean(background)
+    joined = masks if earlier is None else masks | earlier
+    compared = seen & ~joined
+    darkenings = in_threads(
+        lambda t: _darkening(frames[t], background[t], compared[t], _in_contact(masks[t]) & ~others[t]),
+        range(len(masks)),
+    )
+    depth, possible = (np.stack(each, 1) for each in zip(*darkenings))
+    broad, tips = (where & _is_significant(one, compared) for one, where in zip(depth, possible))
+    found = np.stack(in_threads(lambda one: parts_at(*one), zip(broad, tips)))
+    votes = np.where(found, np.float32(1), -seen.astype(np.float32))
+    centres = [_centre(mask) for mask in masks]
 
     def shadow(t: int) -> np.ndarray:
-        mask = masks[t]
-        dark = found[t] | _carried(found, seen, masks, t) & (darker[t] | ~seen[t]) | _umbra(frames[t], mask) & ~seen[t]
-        own = parts_at(mask, dark | dilate(mask, CONTACT)) & dark
-        return dilate(own | _gaps(mask | own), PENUMBRA) & ~(others[t] & ~found[t])
+        mask, darker = masks[t], channel_mean(frames[t]) < MAX_GAIN * channel_mean(background[t])
+        dark = found[t] | _carried(votes, centres, t) & (darker | ~seen[t]) | _umbra(frames[t], mask) & ~seen[t]
+        dark &= ~joined[t]
+        own = parts_at(joined[t], dark | dilate(mask, CONTACT)) & dark
+        return dilate(parts_at(own, _gaps(joined[t] | own)), PENUMBRA) & ~(others[t] & ~found[t])
 
     return np.stack(in_threads(shadow, range(len(masks))))
 
@@ -67,13 +99,16 @@ def lowest_quarter(mask: np.ndarray) -> int:
 
 
 def _umbra(frame: np.ndarray, mask: np.ndarray) -> np.ndarray:
-    """bool (H, W): what lies right under an object's lowest quarter, and is much darker than the rest of the frame."""
-    brightness, result = channel_mean(frame), np.zeros_like(mask)
-    if mask.any() and not mask.all():
-        dark = brightness < MAX_UMBRA * brightness[~mask].mean()
-        lowest = slice(lowest_quarter(mask), None)
-        result[lowest] = (_below(mask) & ~mask & dark)[lowest]
-    return result
+    """bool (H, W): what lies right under an object's lowest quarter, and is much darker than the ground beyond."""
+    if not mask.any():
+        return mask
+    brightness, under, near = channel_mean(frame), _below(mask) & ~mask, dilate(mask, UNDER, "square")
+    ground = dilate(near, UNDER, "square") & ~near
+    under[: lowest_quarter(mask)] = ground[: lowest_quarter(mask)] = False
+    if not ground.any():
+        return np.zeros_like(mask)
+    most = min(MAX_UMBRA * brightness[~mask].mean(), MAX_UMBRA_TO_GROUND * np.median(brightness[ground]))
+    return np.asarray(under & (brightness < most))
 
 
 def _gaps(mask: np.ndarray) -> np.ndarray:
@@ -81,53 +116,55 @@ def _gaps(mask: np.ndarray) -> np.ndarray:
     return np.asarray((cv2.morphologyEx(mask.astype(np.uint8), cv2.MORPH_CLOSE, GAP) > 0) & ~mask)
 
 
-def _with_tips(frame: np.ndarray, background: np.ndarray, compared: np.ndarray, contact: np.ndarray) -> np.ndarray:
-    """bool (H, W): what is darkened, and its tips; in contact, all that is darker."""
-    found, box = np.zeros_like(compared), bounding_box(compared)
+def _darkening(frame: np.ndarray, background: np.ndarray, compared: np.ndarray, contact: np.ndarray) -> _Darkening:
+    """In contact, any difference is possible."""
+    depth, possible = np.zeros((2, *compared.shape), np.float32), np.zeros((2, *compared.shape), bool)
+    box = bounding_box(compared)
     if box:
         region = box.expanded(AVERAGED, AVERAGED, *compared.shape[::-1]).slices
-        compared, contact, known = compared[region], contact[region], per_channel(compared[region].astype(np.float32))
-        frame, background = frame[region] * known, background[region] * known
-        (gain, even), (tip_gain, tip_even) = (_gain(frame, background, side) for side in (AVERAGED, TIP))
-        calm = _calm(gain, compared)
-        broad = compared & (gain < MAX_GAIN) & (even & calm | contact)
-        found[region] = parts_at(broad, compared & (tip_gain < MAX_GAIN) & (tip_even & calm | contact))
-    return found
+        known = compared[region].astype(np.float32)
+        both = [np.maximum(picture[region], 0) * per_channel(known) for picture in (frame, background)]
+        for k, side in enumerate((AVERAGED, TIP)):
+            own, usual = (_average(channel_mean(picture) + BLACK * known, side) + 1e-5 for picture in both)
+            depth[k][region] = np.log(usual / own) * known
+            possible[k][region] = compared[region] & (_is_gain(both[0], both[1], side) | contact[region])
+    return _Darkening(depth, possible)
 
 
-def _gain(frame: np.ndarray, background: np.ndarray, side: int) -> tuple[np.ndarray, np.ndarray]:
-    """float32 (H, W): the gain from the background to the frame; bool (H, W): where it explains their difference.
-
-    side  pixels of the neighbourhoods that have one gain
-    """
+def _is_gain(frame: np.ndarray, background: np.ndarray, side: int) -> np.ndarray:
+    """bool (H, W): where one gain for each neighbourhood of `side` pixels turns the background into the frame."""
     floor = np.float32(1e-3)
     gains = (_average(frame * background, side) + floor) / (_average(background * background, side) + floor)
     difference, unexplained = (
         _average(channel_mean(np.square(frame - factor * background)), side) for factor in (np.float32(1), gains)
     )
-    gain, tint = channel_mean(gains), channel_max(gains) / np.maximum(channel_min(gains), floor)
-    return gain, (gain > MIN_GAIN) & (tint < MAX_TINT) & (unexplained < MAX_UNEXPLAINED**2 * difference)
+    is_grey = channel_max(gains) < MAX_TINT * np.maximum(channel_min(gains), floor)
+    return np.asarray((channel_mean(gains) > MIN_GAIN) & is_grey & (unexplained < MAX_UNEXPLAINED**2 * difference))
 
 
-def _calm(gain: np.ndarray, compared: np.ndarray) -> np.ndarray:
-    """bool (H, W): where hardly anything around became brighter. A shadow only darkens; crowds and waves do both."""
-    brighter, darker = (
-        _average((compared & where).astype(np.float32), CALM) for where in (gain > 1 / MAX_GAIN, gain < MAX_GAIN)
-    )
-    return np.asarray(brighter < MAX_BRIGHTER * darker)
+def _is_significant(depth: np.ndarray, compared: np.ndarray) -> np.ndarray:
+    """bool (T, H, W): depths, float32 (T, H, W), beyond those of chance; the negative ones tell how large these are."""
+
+    def around(values: np.ndarray) -> np.ndarray:
+        rows = np.stack(in_threads(lambda one: _average(one, AROUND).ravel(), values))
+        return cv2.blur(rows, (1, 2 * NEIGHBOURS + 1)).reshape(values.shape)
+
+    variance = 2 * around(np.square(np.minimum(depth, 0))) / (around(compared.astype(np.float32)) + 1e-3)
+    return np.asarray((depth > -np.log(MAX_GAIN)) & (np.square(depth) > DEVIATIONS**2 * variance))
 
 
-def _carried(found: np.ndarray, seen: np.ndarray, masks: np.ndarray, t: int) -> np.ndarray:
-    """bool (H, W): where most of the neighbouring frames that can tell have a shadow, moved along with the mask."""
-    votes = np.zeros(masks.shape[1:], np.float32)
-    here = _centre(masks[t])
-    for other in range(max(0, t - NEIGHBOURS), min(len(masks), t + NEIGHBOURS + 1)):
-        there = _centre(masks[other])
+def _carried(votes: np.ndarray, centres: list[tuple[float, float] | None], t: int) -> np.ndarray:
+    """bool (H, W): where most of the neighbouring frames that can tell have a shadow, moved along with the mask.
+
+    votes  float32 (T, H, W): 1 for a shadow, -1 for none, 0 where a frame cannot tell; centres: of the masks
+    """
+    total, here = np.zeros(votes.shape[1:], np.float32), centres[t]
+    for other in range(max(0, t - NEIGHBOURS), min(len(votes), t + NEIGHBOURS + 1)):
+        there = centres[other]
         if other != t and here is not None and there is not None:
-            vote = np.where(found[other], np.float32(1), -seen[other].astype(np.float32))
             dx, dy = here[0] - there[0], here[1] - there[1]
-            votes += cv2.warpAffine(vote, np.array([[1, 0, dx], [0, 1, dy]]), vote.shape[::-1])
-    return votes > 0
+            total += cv2.warpAffine(votes[other], np.array([[1, 0, dx], [0, 1, dy]]), total.shape[::-1])
+    return total > 0
 
 
 def _centre(mask: np.ndarray) -> tuple[float, float] | None:

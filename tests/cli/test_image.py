@@ -75,6 +75,7 @@ def test_compare_writes_one_sheet(photo: Path, capsys: pytest.CaptureFixture[str
     assert {path.name for path in photo.parent.iterdir()} == {"photo.png", "sheet.png"}
 
 
+@pytest.mark.slow
 def test_compare_all_takes_every_method_for_photos(photo: Path, capsys: pytest.CaptureFixture[str]) -> None:
     sheet = photo.with_name("sheet.png")
     assert run("image", photo, "--mask", "10,8,3,3", "--compare", "all", "-o", sheet,

@@ -130,7 +130,7 @@ def test_whole_numbers_are_inpainted_in_their_own_range(inpainter: Inpainter, ki
     assert np.array_equal(result[mask], np.rint(expected[mask] * white))
 
 
-@pytest.mark.parametrize("height", [1, 2, 3, 5, 8])
+@pytest.mark.parametrize("height", [1, 2, 8, *(pytest.param(odd, marks=pytest.mark.slow) for odd in (3, 5))])
 def test_tiny_pictures(inpainter: Inpainter, height: int) -> None:
     random = np.random.default_rng(height)
     for width in range(1, 9):

@@ -50,6 +50,27 @@ def test_waves_that_are_brighter_as_often_as_darker_are_no_shadow() -> None:
     assert not found[:, 90:].any()  # the troughs would lead there from the mask
 
 
+def test_rough_ground_that_is_a_little_out_of_place_is_no_shadow() -> None:
+    gravel = np.random.default_rng(0).uniform(0.1, 0.9, (T, H // 2, W // 2, 1)).astype(np.float32)
+    gravel = gravel.repeat(2, 1).repeat(2, 2).repeat(3, 3)
+    found = shadows(gravel, np.roll(gravel, 3, 2), MASKS, seen_around(MASKS), NOTHING)
+    assert (found & ~MASKS).sum() < 0.2 * MASKS.sum()
+    darkened = np.where(SHADOW[..., None], np.float32(0.4) * gravel, gravel)
+    under = SHADOW & np.roll(MASKS, 10, 1)
+    assert shadows(darkened, np.roll(gravel, 3, 2), MASKS, seen_around(MASKS), NOTHING)[under].mean() > 0.95
+
+
+def test_dark_ground_that_no_frame_shows_is_no_shadow() -> None:
+    frames = GROUND.copy()
+    frames[:, 50:] *= np.float32(0.1)
+    assert not shadows(frames, GROUND, MASKS, NOTHING, NOTHING).any()
+
+
+def test_gaps_in_a_mask_without_a_shadow_stay() -> None:
+    legs = MASKS & ~box_masks(T, H, W, (72, 45, 6, 15))
+    assert not shadows(GROUND, GROUND, legs, seen_around(legs), NOTHING).any()
+
+
 def test_clean_surroundings_have_no_shadow() -> None:
     assert not shadows(GROUND, GROUND, MASKS, seen_around(MASKS), NOTHING).any()
 

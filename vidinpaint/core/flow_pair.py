@@ -76,6 +76,15 @@ class FlowPair:
         forward, backward = self.forward * factor, self.backward * factor
         return replace(self, forward=forward, backward=backward, step=self.step * step)
 
+    def halved(self) -> "FlowPair":
+        """The flow of frames of half the size, rounded up; without `passing`."""
+        every = slice(None, None, 2 if self.step == 1 else 1)
+        forward, backward, *errors = (
+            np.ascontiguousarray(values[:, every, every])
+            for values in (self.forward, self.backward, self.forward_error, self.backward_error)
+        )
+        return FlowPair(forward / 2, backward / 2, errors[0], errors[1], self.static, max(1, self.step // 2))
+
     def placed(self, box: Box, height: int, width: int) -> "FlowPair":
         """The flow in a frame of height x width samples of which this is the box; around it nothing may be followed."""
         pairs, region = len(self.static), (slice(None), *box.slices)

@@ -12,6 +12,7 @@ import numpy as np
 
 from vidinpaint.core.settings import setting
 from vidinpaint.flow.interface import FlowMethod
+from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.threads import in_threads
 
 PRESETS = ("ultrafast", "fast", "medium")
@@ -41,10 +42,16 @@ class Dis(FlowMethod):
 
     def estimate(self, frames: np.ndarray, wanted: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
         """See `FlowMethod`."""
+        return self.estimate_around(frames, np.zeros(frames.shape[:3], bool), wanted)
+
+    def estimate_around(
+        self, frames: np.ndarray, masks: np.ndarray, wanted: np.ndarray
+    ) -> tuple[np.ndarray, np.ndarray]:
+        """See `FlowMethod`."""
         forward = np.zeros((*wanted.shape, *frames.shape[1:3], 2), np.float32)
         backward = np.zeros_like(forward)
         used = sorted({t for pair in np.flatnonzero(wanted).tolist() for t in (pair, pair + 1)})
-        greys = dict(zip(used, in_threads(lambda t: grey_levels(frames[t]), used)))
+        greys = dict(zip(used, in_threads(lambda t: grey_levels(frames[t], masks[t]), used)))
 
         def both_ways(pair: int) -> None:
             forward[pair] = self.between(greys[pair], greys[pair + 1])
@@ -71,7 +78,12 @@ class Dis(FlowMethod):
         return np.asarray(flow[:height, :width], np.float32)
 
 
-def grey_levels(frame: np.ndarray) -> np.ndarray:
-    """uint8 (H, W): a frame float32 (H, W, 3) RGB in [0, 1] as OpenCV's flow methods take it."""
+def grey_levels(frame: np.ndarray, mask: np.ndarray | None = None) -> np.ndarray:
+    """uint8 (H, W): a frame float32 (H, W, 3) RGB in [0, 1] as OpenCV's flow methods take it.
+
+    mask  bool (H, W): pixels that are interpolated roughly instead. Default: none
+    """
     grey = cv2.cvtColor(frame, cv2.COLOR_RGB2GRAY)
+    if mask is not None:
+        grey = push_pull(grey[..., None], ~mask)[..., 0]
     return np.asarray(np.clip(grey * 255 + 0.5, 0, 255).astype(np.uint8))

@@ -30,7 +30,7 @@ MIN_MOTION = 0.05  # pixels per frame: less counts as no motion while the camera
 HARDLY_REACHING, MOST_REACHING = 0.22, 0.45
 """Pixels that move by themselves beyond a mask's surroundings, per masked pixel. Up to the first, the mask hides all of
 an object, and what is behind it moves with the background; from the second on, it hides a part of something."""
-NEAR_MASK = 3  # pixels around a mask where refined flow may be repaired
+NEAR_MASK = 3  # pixels around a mask where even good flow may be wrong
 
 
 class FlowAround(NamedTuple):
@@ -70,7 +70,7 @@ def first_flow(
         reaching = reaching_out(forward[~still], background[0][~still], masks[:-1][~still], outlined)
         if reaching < MOST_REACHING:
             passing = passing_things(forward, backward, background, masks, still)
-            alone = replace(_alone(around, background, masks | passing), passing=passing)
+            alone = replace(_alone(around, background, masks | passing, method.completes), passing=passing)
     if alone and reaching < HARDLY_REACHING:
         return _without_choice(alone)
     completed = _as_estimated(around, masks) if method.completes and follows and not (outlined or guess) else None
@@ -131,11 +131,17 @@ def _planes(around: FlowAround, masks: np.ndarray) -> list[np.ndarray]:
     return [planar_fields(each, *masks.shape[1:]) for each in planes]
 
 
-def _alone(around: FlowAround, background: Sequence[np.ndarray], masks: np.ndarray) -> FlowPair:
-    """The flow, with that of the background under the masks and around them; background: that of its plane."""
-    near, replaced = dilate(masks, NEAR), dilate(masks, 2 * NEAR)
-    forward = pixels_where(replaced[:-1], with_parallax(background[0], around.forward, near[:-1]), around.forward)
-    backward = pixels_where(replaced[1:], with_parallax(background[1], around.backward, near[1:]), around.backward)
+def _alone(around: FlowAround, background: Sequence[np.ndarray], masks: np.ndarray, exact: bool = False) -> FlowPair:
+    """The flow, with that of the background under the masks and around them; background: that of its plane.
+
+    exact  whether the flow is right up to the masks, so that parallax can be measured closer to them, and finer
+    """
+    distance, sigma = (NEAR_MASK, 1.0) if exact else (NEAR, 3.0)
+    near, replaced = dilate(masks, distance), dilate(masks, 2 * NEAR)
+    forward, backward = (
+        pixels_where(replaced[frames], with_parallax(plane, flow, near[frames], sigma), flow)
+        for plane, flow, frames in zip(background, around[:2], (slice(-1), slice(1, None)))
+    )
     forward[around.still] = backward[around.still] = 0
     return replace(_flow_pair(forward, backward, around.still), background=True)
 

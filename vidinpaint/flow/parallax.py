@@ -17,30 +17,31 @@ from vidinpaint.numerics.threads import in_threads
 GRID = 4  # pixels between the samples
 MOST, MOST_SHARE = 1.0, 0.1  # pixels per frame, and share of the plane's motion, by which the background may differ
 CLEAR = 2  # samples around what moves by itself: estimates of flow spread its motion
-SIGMA = 3.0  # samples over which the differences are averaged
 
 
-def with_parallax(plane: np.ndarray, flow: np.ndarray, near: np.ndarray) -> np.ndarray:
+def with_parallax(plane: np.ndarray, flow: np.ndarray, near: np.ndarray, sigma: float = 3.0) -> np.ndarray:
     """The motion of the plane, plus the differences that the background shows around the masks; a new array.
 
     plane  float32 (P, H, W, 2), pixels per frame; where it is zero the camera rests, and there is no parallax
     flow   float32 (P, H, W, 2), as estimated
     near   bool (P, H, W): the masks and what lies beside them, where that is not trusted
+    sigma  samples, `GRID` pixels apart, over which the differences are averaged. Default: 3
     """
     result, (height, width) = plane.copy(), plane.shape[1:3]
 
     def add(t: int) -> None:
         if plane[t].any():
-            parallax = _parallax(*(values[t, ::GRID, ::GRID] for values in (plane, flow, near)))
+            samples = t, slice(None, None, GRID), slice(None, None, GRID)
+            parallax = _parallax(plane[samples], flow[samples], near[samples], sigma)
             result[t] += cv2.resize(parallax, (width, height))
 
     in_threads(add, range(len(plane)))
     return result
 
 
-def _parallax(plane: np.ndarray, flow: np.ndarray, near: np.ndarray) -> np.ndarray:
+def _parallax(plane: np.ndarray, flow: np.ndarray, near: np.ndarray, sigma: float) -> np.ndarray:
     """float32 (h, w, 2): the differences at the samples of one field."""
     difference = flow - plane
     most = np.maximum(MOST, MOST_SHARE * lengths(plane))
     unknown = near | dilate(lengths(difference) > most, CLEAR)
-    return np.asarray(smooth_interpolation(local_mean(difference, ~unknown, SIGMA)[None], unknown[None], ROUGH)[0])
+    return np.asarray(smooth_interpolation(local_mean(difference, ~unknown, sigma)[None], unknown[None], ROUGH)[0])

@@ -3,6 +3,8 @@
 The first frame that shows what is behind an object shows it right beside the object: perhaps in its contact shadow, or
 through its soft edge, and then a row of specks is left behind. The frames after it show the same place farther from the
 object. So every source is compared with these, and where it is an outlier, the most typical of them takes its place.
+Many mask pixels have their source in one pixel, and few sources are outliers: so each pixel is tested once, and only
+the sources in an outlier are looked at one by one.
 """
 
 import numpy as np
@@ -17,6 +19,7 @@ FRAMES = 10  # further ones in which a place is looked up
 FEWEST = 4  # sights of a place, the first included, from which on one can be an outlier
 UNLIKE = 8 / 255  # mean difference to the most typical colour from which on the first is an outlier,
 SPREAD = 1.0  # plus this times the mean difference of the others
+UNTESTED, TYPICAL, OUTLIER = range(3)
 
 
 def prefer_lasting(
@@ -34,8 +37,9 @@ def prefer_lasting(
     """
     ways = (flow.forward, flow.backward), (flow.forward_error, flow.backward_error), np.float32(threshold)
     sights = np.empty((len(unknown), FRAMES + 1, 5), np.float32)
+    room = sights, np.zeros((2, *unknown.shape), np.uint8)
     run_in_ranges(
-        _replace_outliers, len(unknown), pixels, unknown, mask_pixels.offsets, ways, flow.step, candidates, sights
+        _replace_outliers, len(unknown), pixels, unknown, mask_pixels.offsets, ways, flow.step, candidates, room
     )
 
 
@@ -89,22 +93,35 @@ def _most_typical(seen, count):  # type: ignore[no-untyped-def]
 
 
 @kernel
-def _replace_outliers(start, stop, pixels, unknown, offsets, ways, step, candidates, sights):  # type: ignore[no-untyped-def]
-    """For the mask pixels of the frames start to stop; sights (T, n, 5) is room for what `_look_up` writes."""
+def _replace_outliers(start, stop, pixels, unknown, offsets, ways, step, candidates, room):  # type: ignore[no-untyped-def]
+    """For the mask pixels of the frames start to stop.
+
+    room  sights (T, n, 5), for what `_look_up` writes; and verdicts uint8 (2, T, H, W) on the pixels in each direction,
+          at first `UNTESTED`. Threads that test the same pixel come to the same verdict
+    """
     frame, position, _, hops, colour = candidates
     motion, disagreement, threshold = ways
+    sights, verdicts = room
     for t in range(start, stop):
         seen = sights[t]
-        for k in range(offsets[t], offsets[t + 1]):
-            for side in range(2):
-                if frame[k, side] < 0:
-                    continue
-                place = frame[k, side], position[k, side, 0], position[k, side, 1]
+        for entry in range(2 * offsets[t], 2 * offsets[t + 1]):
+            k, side = entry >> 1, entry & 1
+            source, x, y = frame[k, side], position[k, side, 0], position[k, side, 1]
+            if source < 0:
+                continue
+            verdict = verdicts[side, source, int(y + 0.5), int(x + 0.5) :]
+            known = verdict[0]  # read once: another thread may write it
+            while known != TYPICAL:
+                is_tested = known == OUTLIER
+                place = (source, x, y) if is_tested else (source, np.float32(int(x + 0.5)), np.float32(int(y + 0.5)))
                 count = _look_up(pixels, unknown, motion[side], disagreement[side], threshold, step, place, side, seen)
                 chosen = _most_typical(seen, count) if count >= FEWEST and _any_unlike(seen, count) else 0
-                if chosen > 0:
-                    frame[k, side] += (1 - 2 * side) * chosen
+                if not is_tested:
+                    verdict[0] = known = OUTLIER if chosen else TYPICAL
+                    continue
+                if chosen:
+                    source, x, y = np.int32(source + (1 - 2 * side) * chosen), seen[chosen, 3], seen[chosen, 4]
+                    frame[k, side], position[k, side, 0], position[k, side, 1] = source, x, y
                     hops[k, side] += chosen
-                    source, x, y = frame[k, side], seen[chosen, 3], seen[chosen, 4]
-                    position[k, side, 0], position[k, side, 1] = x, y
                     sample_colour(pixels[source], unknown[source], x, y, colour[k, side])
+                break

@@ -5,22 +5,23 @@ propagated to. So every pixel beside a mask is compared with what other frames s
 the mask.
 """
 
-import cv2
 import numpy as np
 
 from vidinpaint.core.flow_pair import FlowPair
+from vidinpaint.flow.downscaling import downscaled
 from vidinpaint.numerics.channels import channel_mean
+from vidinpaint.numerics.local_mean import local_mean
 from vidinpaint.numerics.mask_pixels import MaskPixels
 from vidinpaint.numerics.morphology import dilate, parts_at
+from vidinpaint.numerics.threads import in_threads
 from vidinpaint.propagation.fuse import candidate_weights, fuse, has_any
 from vidinpaint.propagation.propagate import STRICT
 from vidinpaint.propagation.trace import find_candidates
 
 WIDTH = 24  # pixels beside a mask that are compared
-AVERAGED = (7, 7)  # pixels over which differences are averaged, so that grain and small errors of motion cancel out
+SIGMA = 1.0  # blocks over which differences are averaged, so that grain and small errors of motion cancel out
 CHANGED = 8 / 255  # mean difference from which on a pixel is stained
-GRID = 2  # pixels between those that are compared
-PART = 16  # frames that are compared at once
+BLOCK = 2  # pixels of a side; blocks are compared instead of pixels
 
 
 def stained(pixels: np.ndarray, masks: np.ndarray, flow: FlowPair) -> np.ndarray:
@@ -28,29 +29,19 @@ def stained(pixels: np.ndarray, masks: np.ndarray, flow: FlowPair) -> np.ndarray
 
     pixels float32 (T, H, W, 3) RGB in [0, 1], masks bool (T, H, W); flow: the background's motion alone.
     """
-    hidden = dilate(masks, WIDTH)
-    beside, result = np.zeros(masks.shape, bool), np.zeros(masks.shape, bool)
-    beside[:, ::GRID, ::GRID] = (hidden & ~masks)[:, ::GRID, ::GRID]
-    for start in range(0, len(masks), PART):
-        mask_pixels = MaskPixels.of(beside, slice(start, start + PART))
-        if not len(mask_pixels):
-            continue
-        index = mask_pixels.index_map(masks.shape)
-        candidates = find_candidates(pixels, hidden, mask_pixels, index, flow, STRICT)
-        weights = candidate_weights(candidates)
-        t, y, x = mask_pixels.t, mask_pixels.y, mask_pixels.x
-        found = has_any(weights)
-        change = np.where(found, channel_mean(fuse(candidates, weights) - pixels[t, y, x]), 0)
-        for frame in range(start, min(start + PART, len(masks))):
-            own = slice(*mask_pixels.offsets[frame : frame + 2])
-            result[frame] = _connected(masks[frame], y[own], x[own], change[own], found[own])
-    return result
+    small, covered = downscaled(pixels, masks, 1)
+    hidden = dilate(covered, WIDTH // BLOCK)
+    blocks = MaskPixels.of(hidden)  # also those under the masks: a trace ends early where it meets others
+    candidates = find_candidates(small, hidden, blocks, blocks.index_map(hidden.shape), flow.halved(), STRICT)
+    weights = candidate_weights(candidates)
+    change, found = np.zeros(hidden.shape, np.float32), np.zeros_like(hidden)
+    change[hidden], found[hidden] = channel_mean(fuse(candidates, weights) - small[hidden]), has_any(weights)
+    return np.stack(in_threads(lambda one: _connected(*one), zip(masks, change, found & ~covered)))
 
 
-def _connected(mask: np.ndarray, y: np.ndarray, x: np.ndarray, change: np.ndarray, found: np.ndarray) -> np.ndarray:
-    """bool (H, W): where the mean change is large, in parts that touch the mask."""
-    total, count = np.zeros((2, *mask.shape), np.float32)
-    total[y, x], count[y, x] = change, found
-    mean = cv2.blur(total, AVERAGED) / np.maximum(cv2.blur(count, AVERAGED), np.float32(1e-3))
-    changed = (np.abs(mean) > CHANGED) & dilate(count > 0, GRID // 2, "square")
-    return parts_at(mask, changed) & ~mask
+def _connected(mask: np.ndarray, change: np.ndarray, found: np.ndarray) -> np.ndarray:
+    """bool (H, W): where the mean change of the found blocks (h, w) is large, in parts that touch the mask."""
+    changed = found & (np.abs(local_mean(change, found, SIGMA)) > CHANGED)
+    pixels = changed.repeat(BLOCK, 0).repeat(BLOCK, 1)[: mask.shape[0], : mask.shape[1]]
+    between = dilate(pixels, 1, "square") & dilate(mask, 1, "square")  # in blocks that the mask covers in part
+    return parts_at(mask, pixels | between) & ~mask

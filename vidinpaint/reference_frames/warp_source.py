@@ -12,7 +12,7 @@ import numpy as np
 from vidinpaint.core.window import Box
 from vidinpaint.flow.consistency import forward_backward_error
 from vidinpaint.flow.dis import Dis, grey_levels
-from vidinpaint.numerics.laplace import ROUGH, push_pull, smooth_interpolation
+from vidinpaint.numerics.laplace import ROUGH, smooth_interpolation
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import one_opencv_thread
 from vidinpaint.reference_frames.alignment import IDENTITY, ShotFrame
@@ -76,7 +76,7 @@ def _parallax(target: np.ndarray, unknown: np.ndarray, warped: WarpedSource) -> 
     if not known.any():
         return np.zeros((*unknown.shape, 2), np.float32)
     # unknown pixels are interpolated alike in both, so that the interpolated areas have no motion of their own
-    greys = [grey_levels(push_pull(pixels, known)) for pixels in (target, warped.pixels)]
+    greys = [grey_levels(pixels, ~known) for pixels in (target, warped.pixels)]
     with one_opencv_thread():
         dis = Dis("fast")
         forward, backward = dis.between(*greys), dis.between(greys[1], greys[0])

@@ -129,6 +129,7 @@ def test_a_worker_that_is_killed(cluster: Cluster, source: Path, undisturbed: Pa
     same(tmp_path / "out", undisturbed)
 
 
+@pytest.mark.slow
 def test_a_driver_that_is_ended(cluster: Cluster, source: Path, undisturbed: Path, tmp_path: Path) -> None:
     """Twice: it is asked to end, then killed. No window that was stored is computed again."""
     out, before, stored = tmp_path / "out", 0, 0

@@ -127,6 +127,7 @@ ADVERSARIAL: dict[str, dict[str, Any]] = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ADVERSARIAL)
 def test_an_interrupted_run_with_a_discriminator_continues_bit_for_bit(
     name: str, folders: dict[str, str], tmp_path: Path

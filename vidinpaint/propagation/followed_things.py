@@ -9,7 +9,7 @@ import numpy as np
 
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.window import Box
-from vidinpaint.flow.dis import grey_levels
+from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.morphology import bounding_box, dilate
 
 TOUCHING = 6  # pixels between a thing and a mask that may hide a part of it
@@ -51,7 +51,7 @@ class Greys:
 
     def __getitem__(self, t: int) -> np.ndarray:
         if t not in self._made:
-            self._made[t] = grey_levels(self._pixels[t], self._masks[t])
+            self._made[t] = _grey(self._pixels[t], self._masks[t])
         return self._made[t]
 
     def motion(
@@ -133,6 +133,11 @@ def _follow(greys: Greys, flow: FlowPair, labels: list[np.ndarray], at: int, reg
             extent.append(Box(box.x - int(x), box.y - int(y), box.width, box.height))
     labels[at][region] = 0
     return FollowedThing(reduce(Box.union, extent), at, places, ground)
+
+
+def _grey(frame: np.ndarray, mask: np.ndarray) -> np.ndarray:
+    whole = push_pull(frame, ~mask) if mask.any() else frame
+    return np.asarray(cv2.cvtColor((np.clip(whole, 0, 1) * 255).astype(np.uint8), cv2.COLOR_RGB2GRAY))
 
 
 def _ground_motion(flow: FlowPair, t: int, direction: int, region: np.ndarray) -> np.ndarray:

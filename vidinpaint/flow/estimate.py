@@ -27,9 +27,10 @@ from vidinpaint.numerics.threads import in_threads
 
 Guess = Callable[[np.ndarray, np.ndarray, np.ndarray, np.ndarray], np.ndarray]  # see `LearnedCompletion`
 MIN_MOTION = 0.05  # pixels per frame: less counts as no motion while the camera rests
-HARDLY_REACHING, MOST_REACHING = 0.22, 0.45
+HARDLY_REACHING, MOST_REACHING, MOST_REACHING_LOOSE = 0.22, 0.8, 0.45
 """Pixels that move by themselves beyond a mask's surroundings, per masked pixel. Up to the first, the mask hides all of
-an object, and what is behind it moves with the background; from the second on, it hides a part of something."""
+an object, and what is behind it moves with the background; from the second on, it hides a part of something, or
+from the third, if it is not known to outline an object."""
 NEAR_MASK = 3  # pixels around a mask where even good flow may be wrong
 
 
@@ -68,12 +69,12 @@ def first_flow(
     if follows:
         background = _planes(around, masks)
         reaching = reaching_out(forward[~still], background[0][~still], masks[:-1][~still], outlined)
-        if reaching < MOST_REACHING:
+        if reaching < (MOST_REACHING if outlined else MOST_REACHING_LOOSE):
             passing = passing_things(forward, backward, background, masks, still)
             alone = replace(_alone(around, background, masks | passing, method.completes), passing=passing)
     if alone and reaching < HARDLY_REACHING:
         return _without_choice(alone)
-    completed = _as_estimated(around, masks) if method.completes and follows and not (outlined or guess) else None
+    completed = _as_estimated(around, masks, outlined) if method.completes and follows and not guess else None
     if not completed:
         ahead, behind = under_mask(forward, backward, masks, np.stack(in_threads(_grey_levels, frames)), guess)
         ahead[still] = behind[still] = 0
@@ -81,13 +82,14 @@ def first_flow(
     return FirstFlow(completed, alone or completed)
 
 
-def _as_estimated(around: FlowAround, masks: np.ndarray) -> FlowPair | None:
+def _as_estimated(around: FlowAround, masks: np.ndarray, outlined: bool) -> FlowPair | None:
     """The flow as its method continued it under moving masks, if neither planes nor straight trajectories hold there.
 
     That is where it contradicts itself: behind the masks, things bend or turn. Eight such cases gained 0 to 2 dB.
+    Beside an outlined object, both would continue the motion of its soft edge.
     """
     flow = _flow_pair(*around)
-    return flow if needs_second_pass(flow, masks, follows=True) else None
+    return flow if outlined or needs_second_pass(flow, masks, follows=True) else None
 
 
 def continued_flow(method: FlowMethod, frames: np.ndarray, masks: np.ndarray) -> FlowPair:

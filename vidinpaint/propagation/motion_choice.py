@@ -9,19 +9,18 @@ import numpy as np
 
 from vidinpaint.core.flow_pair import FirstFlow, FlowPair
 from vidinpaint.numerics.mask_pixels import MaskPixels
-from vidinpaint.numerics.morphology import changed, dilate
+from vidinpaint.numerics.morphology import changed
 from vidinpaint.propagation.agreement import local_difference
 from vidinpaint.propagation.fuse import candidate_weights, has_any, has_both
 from vidinpaint.propagation.propagate import STRICT
 from vidinpaint.propagation.trace import find_candidates
 
 MIN_CHANGES = 0.25  # of all pairs of frames, in which the mask of an object changes
-MAX_COST_RATIO, MAX_COST_RATIO_LOOSE = 0.95, 0.8
+MAX_COST_RATIO, MAX_COST_RATIO_LOOSE = 0.85, 0.8
 """Of the background's motion to the other; the same under masks that are not known to outline an object, where what
 moves beside them is likely to be behind them as well."""
 COMPARED = 300_000  # masked pixels that are tried, about, in frames spread over the window
 ONE_SIDED, UNSEEN = 10 / 255, 30 / 255  # cost of pixels that one direction shows, or none
-DOUBTED = 8  # pixels beside the masks that may belong to an object, and are no background
 
 
 def follows_object(masks: np.ndarray) -> bool:
@@ -39,11 +38,8 @@ def follows_background(frames: np.ndarray, masks: np.ndarray, flow: FirstFlow, o
     step = -(-int(masks.sum()) // COMPARED)
     mask_pixels = MaskPixels.of(masks, slice(0, None, step))
     index = mask_pixels.index_map(masks.shape)
-    one = _cost(frames, masks.copy(), mask_pixels, index, flow.completed)  # writable, for which kernels are compiled
-    hidden = dilate(masks, DOUBTED)
-    if flow.background.passing is not None:
-        hidden |= flow.background.passing
-    other = _cost(frames, hidden, mask_pixels, index, flow.background)
+    hidden = masks.copy()  # writable, for which kernels are compiled
+    one, other = (_cost(frames, hidden, mask_pixels, index, each) for each in (flow.completed, flow.background))
     return other < (MAX_COST_RATIO if outlined else MAX_COST_RATIO_LOOSE) * one
 
 

@@ -77,13 +77,14 @@ def test_any_size_and_any_mask_give_finite_flow(size: tuple[int, int], share: fl
         assert np.isfinite(flow).all()
 
 
-@pytest.mark.parametrize(("changes", "outlined", "kept"), [(1, False, True), (1, True, False), (0, False, False)])
-def test_the_flow_is_kept_as_estimated_only_where_things_change_under_loose_masks(
+@pytest.mark.parametrize(("changes", "outlined", "kept"), [(1, False, True), (0, True, True), (0, False, False)])
+def test_the_flow_is_kept_as_estimated_behind_objects_and_where_things_change(
     monkeypatch: pytest.MonkeyPatch, changes: int, outlined: bool, kept: bool
 ) -> None:
     frames, masks = pan(3, 120, 160, 3.0), box_masks(3, 120, 160, (60, 44, 40, 32))
     for t, frame in enumerate(frames):  # a thing that reaches out of the mask
         frame[24:96, 44:116] = texture(72, 72, changes * t + 1)
+    monkeypatch.setattr(estimate, "reaching_out", lambda *_: 1.0)
     completed, under_mask = [], estimate.under_mask
     monkeypatch.setattr(estimate, "under_mask", lambda *arguments: completed.append(True) or under_mask(*arguments))
     estimate.first_flow(MaskedDis(), frames, masks, outlined=outlined)

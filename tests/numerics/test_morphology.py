@@ -75,3 +75,11 @@ def test_only_small_holes_are_pinholes() -> None:
     expected = mask.copy()
     mask[5:7, 20:22] = False
     assert np.array_equal(without_pinholes(mask, 4), expected)
+
+
+@pytest.mark.parametrize("radius", [3, 4, 9])
+def test_runs_that_touch_the_borders_are_widened_like_others(radius: int) -> None:
+    mask = np.zeros((40, 50), bool)
+    mask[0, :7] = mask[1, 44:] = mask[2, :3] = mask[20] = mask[39, 20:30] = True
+    ellipse = cv2.getStructuringElement(cv2.MORPH_ELLIPSE, (2 * radius + 1, 2 * radius + 1))
+    np.testing.assert_array_equal(dilate(mask, radius), cv2.dilate(mask.astype(np.uint8), ellipse) > 0)

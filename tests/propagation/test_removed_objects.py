@@ -92,7 +92,9 @@ def test_slivers_beside_an_object_leave_no_specks_where_other_frames_show_the_pl
     assert specks(flow) < specks(replace(flow, background=False)) / 5
 
 
-@pytest.mark.parametrize(("cost", "outlined", "taken"), [(0.9, True, True), (0.9, False, False), (0.7, False, True)])
+@pytest.mark.parametrize(
+    ("cost", "outlined", "taken"), [(0.9, True, False), (0.82, True, True), (0.82, False, False), (0.7, False, True)]
+)
 def test_under_loose_masks_the_background_must_be_clearly_better(
     monkeypatch: pytest.MonkeyPatch, cost: float, outlined: bool, taken: bool
 ) -> None:

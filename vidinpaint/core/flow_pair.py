@@ -15,8 +15,10 @@ GRID = 8  # pixels between the samples of which it is the median
 
 def camera_motion(flow: np.ndarray) -> np.ndarray:
     """float32 (P, 2): the median motion in pixels per frame of each field of float32 flow (P, H, W, 2)."""
-    medians = [np.median(field[::GRID, ::GRID].reshape(-1, 2), axis=0) for field in flow]
-    return np.array(medians, np.float32).reshape(-1, 2)
+    samples = np.moveaxis(flow[:, ::GRID, ::GRID], 3, 1)
+    count = samples[0, 0].size if len(flow) else 1
+    ordered = np.sort(samples.reshape(-1, 2, count))  # several times faster than `np.median`
+    return np.asarray((ordered[..., (count - 1) // 2] + ordered[..., count // 2]) / 2, np.float32)
 
 
 @dataclass(frozen=True)

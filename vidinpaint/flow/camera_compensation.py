@@ -25,7 +25,7 @@ MIN_MOTION = 1.0  # pixels per frame that the camera must move to be compensated
 MAX_COST_RATIO = 0.95  # largest ratio of the new flow's cost to the old one's at which the new flow is used
 MAX_DIFFERENCE = 25.0  # grey levels: limit of a pixel's cost, and its cost where the two directions disagree
 NEIGHBOURS = 2  # pairs before and after from which the camera's motion is taken
-GRID = 3  # pixels between the samples of which the camera's motion is the median
+GRID = 3  # pixels between the samples of the flow that are looked at
 MIN_SAMPLES = 11  # consistent samples that a pair needs for its median motion to count
 
 
@@ -38,10 +38,10 @@ def compensate_camera(
     """
     if not len(forward):
         return
-    known = ~dilate(masks, NEAR)
-    agreed = known[:-1] & (forward_backward_error(forward, backward) <= 1)
+    known = ~dilate(masks, NEAR)[:, ::GRID, ::GRID]
+    agreed = known[:-1] & (forward_backward_error(forward, backward, every=GRID) <= 1)
     disagreeing = 1 - agreed.sum((1, 2)) / np.maximum(known[:-1].sum((1, 2)), 1)
-    own, camera = _camera(forward[:, ::GRID, ::GRID], agreed[:, ::GRID, ::GRID])
+    own, camera = _camera(forward[:, ::GRID, ::GRID], agreed)
     jump = np.abs(own - camera).max(1) > np.maximum(MIN_JUMP, MIN_JUMP_SHARE * np.abs(camera).max(1))
     doubtful = ((disagreeing > MAX_DISAGREEING) | jump) & known[:-1].any((1, 2))
     pairs = np.flatnonzero(doubtful & (np.abs(camera).max(1) > MIN_MOTION))
@@ -56,7 +56,7 @@ def compensate_camera(
     behind = np.stack([_shifted(flow, -camera[pair]) for flow, pair in zip(behind, pairs)])
     ahead += camera[pairs, None, None].astype(np.float32)
     behind -= camera[pairs, None, None].astype(np.float32)
-    agreed_now = known[pairs] & (forward_backward_error(ahead, behind) <= 1)
+    agreed_now = known[pairs] & (forward_backward_error(ahead, behind, every=GRID) <= 1)
     for k, pair in enumerate(pairs):
         two = frames[pair], push_pull(frames[pair + 1], ~masks[pair + 1]), known[pair]
         if _cost(*two, ahead[k], agreed_now[k]) < MAX_COST_RATIO * _cost(*two, forward[pair], agreed[pair]):
@@ -64,8 +64,8 @@ def compensate_camera(
 
 
 def _cost(first: np.ndarray, second: np.ndarray, known: np.ndarray, flow: np.ndarray, agreed: np.ndarray) -> float:
-    """Mean difference in grey levels along the flow over the known pixels."""
-    difference = np.minimum(channel_mean(np.abs(warped(second, flow) - first)) * 255, MAX_DIFFERENCE)
+    """Mean difference in grey levels along the flow over the known samples; known and agreed are of the samples."""
+    difference = np.minimum(channel_mean(np.abs(warped(second, flow) - first))[::GRID, ::GRID] * 255, MAX_DIFFERENCE)
     return float(np.where(agreed, difference, MAX_DIFFERENCE)[known].mean())
 
 

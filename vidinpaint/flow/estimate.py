@@ -23,7 +23,7 @@ from vidinpaint.flow.unreliable_flow import NEAR, unreliable_flow
 from vidinpaint.numerics.channels import lengths, pixels_where
 from vidinpaint.numerics.laplace import smooth_interpolation
 from vidinpaint.numerics.morphology import dilate
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.threads import frame_by_frame, in_threads
 
 Guess = Callable[[np.ndarray, np.ndarray, np.ndarray, np.ndarray], np.ndarray]  # see `LearnedCompletion`
 MIN_MOTION = 0.05  # pixels per frame: less counts as no motion while the camera rests
@@ -68,7 +68,7 @@ def first_flow(
     alone, reaching = None, np.inf
     if follows:
         background = _planes(around, masks)
-        reaching = reaching_out(forward[~still], background[0][~still], masks[:-1][~still], outlined)
+        reaching = reaching_out(forward, background[0], masks[:-1] & ~still[:, None, None], outlined)
         if reaching < (MOST_REACHING if outlined else MOST_REACHING_LOOSE):
             passing = passing_things(forward, backward, background, masks, still)
             alone = replace(_alone(around, background, masks | passing, method.completes), passing=passing)
@@ -140,10 +140,12 @@ def _alone(around: FlowAround, background: Sequence[np.ndarray], masks: np.ndarr
     """
     distance, sigma = (NEAR_MASK, 1.0) if exact else (NEAR, 3.0)
     near, replaced = dilate(masks, distance), dilate(masks, 2 * NEAR)
-    forward, backward = (
-        pixels_where(replaced[frames], with_parallax(plane, flow, near[frames], sigma), flow)
-        for plane, flow, frames in zip(background, around[:2], (slice(-1), slice(1, None)))
-    )
+
+    def replace_near(plane: np.ndarray, flow: np.ndarray, near: np.ndarray, replaced: np.ndarray) -> tuple[np.ndarray]:
+        return (pixels_where(replaced, with_parallax(plane, flow, near, sigma), flow),)
+
+    (forward,) = frame_by_frame(replace_near, background[0], around.forward, near[:-1], replaced[:-1])
+    (backward,) = frame_by_frame(replace_near, background[1], around.backward, near[1:], replaced[1:])
     forward[around.still] = backward[around.still] = 0
     return replace(_flow_pair(forward, backward, around.still), background=True)
 

@@ -18,6 +18,10 @@ OMEGA = np.float32(1.6)  # of over-relaxation
 FLAT, TINY = np.float32(0.01), np.float32(1e-6)  # added to squared gradients, and under square roots
 CROSS = cv2.getStructuringElement(cv2.MORPH_CROSS, (3, 3))
 ONE = np.float32(1)
+BORDER = 2  # pixels, as far as second derivatives reach
+DERIVATIVES = ((0, 12, 0), (1, 12, 1), (3, 0, 0), (4, 0, 1), (5, 1, 1), (6, 2, 0), (7, 2, 1))
+"""x, y, xx, xy, yy, xt, yt: the plane of each, the plane that it is taken of, and whether downwards."""
+INSIDE = (slice(BORDER, -BORDER),) * 2
 
 
 def refined_where_known(
@@ -29,36 +33,40 @@ def refined_where_known(
     """
     height, width = first.shape
     moved, moved_known = cv2.split(warped(cv2.merge([second, second_known]), flow))
-    mean, change = (first + moved) / 2, moved - first
-    across, down = _slopes(mean)
-    planes = (across, down, change, *_slopes(across), _slopes(down)[1], *_slopes(change))
-    planes += (cv2.erode(known * (moved_known > 0.99), CROSS), ONE, flow[..., 0], flow[..., 1])
-    given = np.zeros((len(planes), height + 2, width + 1), np.float32)
-    for padded, plane in zip(given, planes):
-        padded[1:-1, :-1] = plane
-    given = given.reshape(len(planes), -1)
-    result = given[-2:].copy()
-    _refine(given, np.zeros((7, given.shape[1]), np.float32), result, result.copy(), np.uint64(width + 1), rounds)
-    return cv2.merge(list(result.reshape(2, height + 2, width + 1)))[1:-1, :-1].copy()
-
-
-def _slopes(picture: np.ndarray) -> list[np.ndarray]:
-    """Differences over two pixels: with twice the slope, a step goes half of the way, which is safer."""
-    return [cv2.Sobel(picture, -1, x, 1 - x, ksize=1, borderType=cv2.BORDER_REPLICATE) for x in (1, 0)]
+    compared = cv2.erode(known * (moved_known > 0.99), CROSS)
+    given = np.zeros((13, height + 2 * BORDER, width + 2 * BORDER), np.float32)
+    for padded, plane in zip(given[8:], (compared, ONE, flow[..., 0], flow[..., 1])):
+        padded[INSIDE] = plane
+    for padded, plane in ((given[12], (first + moved) / 2), (given[2], moved - first)):
+        cv2.copyMakeBorder(plane, BORDER, BORDER, BORDER, BORDER, cv2.BORDER_REPLICATE, padded)
+    planes, result = given.reshape(len(given), -1), given[10:12].copy()
+    flows = result.reshape(2, -1)
+    _refine(planes, np.zeros((7, flows.shape[1]), np.float32), flows, flows.copy(), np.uint64(given.shape[2]), rounds)
+    return cv2.merge([component[INSIDE] for component in result])
 
 
 @vector_kernel
 def _refine(given, system, flow, other, row, rounds):  # type: ignore[no-untyped-def]
     """Refine flow (2, N) in place; system (7, N), other (2, N): room; row: entries from one row to the next.
 
-    given (12, N): eight derivatives, where data is known, where the picture is, and the flow at which they were taken
+    given (13, N): eight derivatives, of which only that over time is known yet; where data is known; where the picture
+    is; the flow at which the two pictures were compared; and their mean
     """
+    for target, source, down in DERIVATIVES:
+        _slope(given[source], given[target], row if down else np.uint64(1))
     for _ in range(rounds):
         _weigh_links(given[9], flow[0], flow[1], system[5], system[6], row)
         _weigh_data(given, flow, system, row)
         for sweep in range(SWEEPS):
             _relax(system, flow, other, row, OMEGA if sweep else ONE)
             flow, other = other, flow
+
+
+@vector_inner
+def _slope(values, slope, step):  # type: ignore[no-untyped-def]
+    """Differences over two pixels: with twice the slope, a step goes half of the way, which is safer."""
+    for k in range(step, np.uint64(len(values)) - step):
+        slope[k] = values[k + step] - values[k - step]
 
 
 @vector_inner

@@ -12,7 +12,8 @@ import numpy as np
 
 from vidinpaint.numerics.channels import lengths, pixels_where
 from vidinpaint.numerics.morphology import dilate
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.resampling import warped
+from vidinpaint.numerics.threads import frame_by_frame, in_threads
 
 GRID = 2  # pixels between the samples that are followed
 MIN_MOTION, MIN_SHARE = 0.2, 0.25  # pixels per frame, and share of the plane's motion, by which something moves itself
@@ -34,24 +35,24 @@ def passing_things(
     still              bool (T - 1,): pairs of frames between which nothing moves, as where a frame is repeated
     """
     samples = (slice(None), slice(None, None, GRID), slice(None, None, GRID))
-    forward, backward = forward[samples], backward[samples]
-    ahead, behind = (
-        np.stack(in_threads(lambda one: _own(*one), zip(flow, plane[samples])))
-        for flow, plane in zip((forward, backward), background)
-    )
+    forward, ahead = frame_by_frame(_sampled_motion, forward, background[0])
+    backward, behind = frame_by_frame(_sampled_motion, backward, background[1])
     moving = _moving(ahead, behind, still) & ~masks[samples]
     near = dilate(masks, BESIDE)[samples]
     ahead[near[:-1]] = behind[near[1:]] = 0
-    way = np.maximum(_way(forward, ahead), _way(backward[::-1], behind[::-1])[::-1])
+    to_go, gone = in_threads(lambda one: _way(*one), ((forward, ahead), (backward[::-1], behind[::-1])))
+    way = np.maximum(to_go, gone[::-1])
     way[near] = 0
     return np.stack(in_threads(lambda one: _things(*one), zip(moving, way, masks)))
 
 
-def _own(flow: np.ndarray, background: np.ndarray) -> np.ndarray:
-    """Motion relative to the background, zero where it may be an error."""
+def _sampled_motion(flow: np.ndarray, background: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
+    """Samples of the flow; and of the motion relative to the background, zero where it may be an error."""
+    columns = np.arange(0, flow.shape[2], GRID)  # `take` copies vectors faster than a slice does
+    flow, background = (each[:, ::GRID].take(columns, 2) for each in (flow, background))
     own = flow - background
     least = np.maximum(MIN_MOTION, MIN_SHARE * lengths(background))
-    return pixels_where(lengths(own) < least, np.zeros_like(own), own)
+    return flow, pixels_where(lengths(own) < least, np.zeros_like(own), own)
 
 
 def _moving(ahead: np.ndarray, behind: np.ndarray, still: np.ndarray) -> np.ndarray:
@@ -69,11 +70,8 @@ def _way(flow: np.ndarray, own: np.ndarray) -> np.ndarray:
     """float32 (T, h, w): how many pixels each sample of a frame travels in those that follow."""
     pairs, height, width, _ = flow.shape
     way = np.zeros((pairs + 1, height, width, 2), np.float32)
-    x, y = np.meshgrid(np.arange(width, dtype=np.float32), np.arange(height, dtype=np.float32))
     for t in range(pairs - 1, -1, -1):
-        at = x + flow[t, ..., 0] / GRID, y + flow[t, ..., 1] / GRID
-        later = cv2.remap(way[t + 1], *at, cv2.INTER_LINEAR, borderMode=cv2.BORDER_REPLICATE)
-        way[t] = own[t] + np.float32(REMEMBERED) * later
+        way[t] = own[t] + np.float32(REMEMBERED) * warped(way[t + 1], flow[t] / GRID)
     return lengths(way)
 
 
@@ -84,8 +82,10 @@ def _things(moving: np.ndarray, way: np.ndarray, mask: np.ndarray) -> np.ndarray
     area = np.maximum(np.bincount(label[far], minlength=count), 1)
     travelling = np.bincount(label[far], way[far], count) / area > MIN_SIZES * GRID * np.sqrt(area)
     travelling[0] = False
+    if not travelling.any():
+        return np.zeros_like(mask)
     height, width = mask.shape
-    things = np.kron(travelling[label], np.ones((GRID, GRID), bool))[:height, :width] & ~mask
+    things = travelling.take(label).repeat(GRID, 1).repeat(GRID, 0)[:height, :width] & ~mask
     outlines, _ = cv2.findContours(things.astype(np.uint8), cv2.RETR_EXTERNAL, cv2.CHAIN_APPROX_SIMPLE)
     hulls = cv2.drawContours(things.astype(np.uint8), [cv2.convexHull(one) for one in outlines], -1, 1, cv2.FILLED)
     return dilate(hulls > 0, EDGE) & ~mask

@@ -10,7 +10,8 @@ to the mask and with the residual, so that the background nearest to the mask de
 import cv2
 import numpy as np
 
-from vidinpaint.numerics.kernels import inner, kernel, run_in_ranges
+from vidinpaint.numerics.cholesky import dot, solve_symmetric
+from vidinpaint.numerics.kernels import inner, kernel, run_in_ranges, vector_kernel
 from vidinpaint.numerics.median import median
 from vidinpaint.numerics.threads import in_threads
 
@@ -19,7 +20,9 @@ NEAR = 40.0  # pixels over which the weight falls by a factor of e
 FAR_WEIGHT = 0.03  # weight far from the mask
 STEPS = 8  # of reweighting
 MIN_SAMPLES = 16  # samples; fewer do not determine eight parameters
-ACROSS, DOWN = (0, 1, 2, 6, 7), (3, 4, 5, 6, 7)  # the parameters of u, and of v
+EQUATIONS = ((0, 1, 2, 6, 7), (0, 1, 2, 3, 4), 6), ((3, 4, 5, 6, 7), (0, 1, 2, 4, 5), 7)
+"""Of u and of v: their parameters, the terms that these multiply, and the term that is their sum; see `_fit`."""
+DAMPING = 1e-6 * np.eye(8)
 
 
 def fit_planar(flow: np.ndarray, known: np.ndarray) -> np.ndarray:
@@ -38,21 +41,22 @@ def _fitted(flow: np.ndarray, known: np.ndarray) -> np.ndarray:
     if len(rows) < MIN_SAMPLES:
         return plane
     steps = cv2.distanceTransform(known[samples].astype(np.uint8), cv2.DIST_L2, 3)[rows, columns].astype(np.float64)
-    weight = base = np.exp(-grid * (steps - 0.5) / NEAR) + FAR_WEIGHT
+    weight = np.exp(-grid * (steps - 0.5) / NEAR) + FAR_WEIGHT
     y, x = grid // 2 + grid * rows, grid // 2 + grid * columns
-    points = np.column_stack([(x - W / 2) / W, (y - H / 2) / W, flow[y, x]])
-    residual = np.empty_like(weight)
+    X, Y = (x - W / 2) / W, (y - H / 2) / W
+    terms = np.array([np.ones_like(X), X, Y, X * X, X * Y, Y * Y, *flow[y, x].T])
+    residual, scale, room = np.zeros_like(weight), 1.0, np.empty((2, len(weight)))
     for _ in range(STEPS):
-        _fit(points, weight, np.zeros((8, 8)), np.zeros(8), plane, residual)
+        plane[:] = 0
+        _fit(terms, weight, scale, room, DAMPING.copy(), plane[None], residual)
         scale = max(0.25, 1.4826 * float(median(residual)))
-        weight = base / (1 + (residual / scale) ** 2) ** 2
     return plane
 
 
 def planar_fields(planes: np.ndarray, H: int, W: int) -> np.ndarray:
     """float32 (P, H, W, 2): the motion of planes float64 (P, 8) in every pixel."""
     fields = np.empty((len(planes), H, W, 2), np.float32)
-    run_in_ranges(_write_fields, len(planes), planes, fields)
+    run_in_ranges(_write_fields, len(planes), planes, fields.reshape(-1, H, 2 * W))
     return fields
 
 
@@ -72,50 +76,40 @@ def _motion(p, X, Y):  # type: ignore[no-untyped-def]
 
 @kernel
 def _write_fields(start, stop, planes, fields):  # type: ignore[no-untyped-def]
-    _, H, W, _ = fields.shape
+    """Along a row, both components are polynomials of X: so the loop is compiled to vector instructions."""
+    H, W = fields.shape[1], fields.shape[2] // 2
+    unit, middle = np.float32(1 / W), np.float32(W / 2)
     for pair in range(start, stop):
+        p = planes[pair]
         for y in range(H):
+            Y, row = (y - H / 2) / W, fields[pair, y]
+            u0, v0 = _motion(p, 0.0, Y)
+            u1, u2, v1 = np.float32(p[1] + p[7] * Y), np.float32(p[6]), np.float32(p[4] + p[6] * Y)
             for x in range(W):
-                dx, dy = planar_motion(planes, pair, np.float64(x), np.float64(y), H, W)
-                fields[pair, y, x, 0], fields[pair, y, x, 1] = dx, dy
+                X = (np.float32(x) - middle) * unit
+                row[2 * x], row[2 * x + 1] = np.float32(u0) + (u1 + u2 * X) * X, np.float32(v0) + v1 * X
 
 
-@kernel
-def _fit(points, weight, normal, right, plane, residual):  # type: ignore[no-untyped-def]
-    """One weighted least-squares fit of a plane (8,) to points (N, 4) of X, Y, u, v; residual (N,) in pixels.
+@vector_kernel
+def _fit(terms, base, scale, room, normal, plane, residual):  # type: ignore[no-untyped-def]
+    """One weighted least-squares fit of a plane (1, 8), zero at the start, to N points; residual (N,) in pixels.
 
-    normal (8, 8), right (8,): zero at the start, room for the normal equations
+    terms     (8, N): 1, X, Y, X X, X Y, Y Y, u, v
+    base      (N,): the weights, which fall where the residual of the last fit is large against the scale
+    room      (2, N)
+    normal    (8, 8): the normal equations; at the start, their damping
     """
-    for k in range(len(points)):
-        X, Y, u, v = points[k]
-        for factors, places, value in (((1.0, X, Y, X * X, X * Y), ACROSS, u), ((1.0, X, Y, X * Y, Y * Y), DOWN, v)):
-            for a in range(5):
-                right[places[a]] += weight[k] * factors[a] * value
-                for b in range(a + 1):
-                    normal[places[a], places[b]] += weight[k] * factors[a] * factors[b]
-    _solve(normal, right, plane)
-    for k in range(len(points)):
-        u, v = _motion(plane, points[k, 0], points[k, 1])
-        residual[k] = np.sqrt((u - points[k, 2]) ** 2 + (v - points[k, 3]) ** 2)
-
-
-@inner
-def _solve(lower, right, solution):  # type: ignore[no-untyped-def]
-    """Cholesky solution of a small symmetric system given by its lower triangle, with a trace of damping; in place."""
-    n = len(right)
-    for a in range(n):
-        for b in range(a + 1):
-            total = lower[a, b] + (1e-6 if a == b else 0.0)
-            for k in range(b):
-                total -= lower[a, k] * lower[b, k]
-            lower[a, b] = np.sqrt(max(total, 1e-12)) if a == b else total / lower[b, b]
-    for a in range(n):
-        total = right[a]
-        for k in range(a):
-            total -= lower[a, k] * right[k]
-        right[a] = total / lower[a, a]
-    for a in range(n - 1, -1, -1):
-        total = right[a]
-        for k in range(a + 1, n):
-            total -= lower[k, a] * solution[k]
-        solution[a] = total / lower[a, a]
+    weight, term, count = room[0], room[1], len(base)
+    for k in range(count):
+        weight[k] = base[k] / (1 + (residual[k] / scale) ** 2) ** 2
+    for places, factors, value in EQUATIONS:
+        for a in range(5):
+            for k in range(count):
+                term[k] = weight[k] * terms[factors[a], k]
+            plane[0, places[a]] += dot(term, terms[value])
+            for b in range(a + 1):
+                normal[places[a], places[b]] += dot(term, terms[factors[b]])
+    solve_symmetric(normal, plane)
+    for k in range(count):
+        u, v = _motion(plane[0], terms[1, k], terms[2, k])
+        residual[k] = np.sqrt((u - terms[6, k]) ** 2 + (v - terms[7, k]) ** 2)

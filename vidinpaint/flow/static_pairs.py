@@ -15,17 +15,20 @@ def static_pairs(frames: np.ndarray, masks: np.ndarray) -> np.ndarray:
 
     frames float32 (T, H, W, 3) in [0, 1], masks bool (T, H, W).
     """
-    known = in_threads(lambda mask: cv2.blur((~mask).astype(np.float32), (BLOCK, BLOCK)), masks)
-    greys = in_threads(lambda frame: cv2.cvtColor(frame, cv2.COLOR_RGB2GRAY) * np.float32(255), frames)
+
+    def grey(t: int) -> np.ndarray:
+        return cv2.cvtColor(frames[t], cv2.COLOR_RGB2GRAY) * np.float32(255)
 
     def still(pair: int) -> bool:
         both = ~(masks[pair] | masks[pair + 1])
         if not both.any():
             return False
-        difference = np.where(both, greys[pair + 1] - greys[pair], np.float32(0))
-        difference[both] -= median(difference[both])
-        weight = np.minimum(known[pair], known[pair + 1])
+        difference = np.where(both, grey(pair + 1) - grey(pair), np.float32(0))
+        np.subtract(difference, median(difference[both]), out=difference, where=both)
         block = np.abs(cv2.blur(difference, (BLOCK, BLOCK)))
+        if block.max() > STILL:
+            return False
+        weight = np.minimum(*(cv2.blur((~mask).astype(np.float32), (BLOCK, BLOCK)) for mask in masks[pair : pair + 2]))
         return bool((block <= STILL * np.maximum(weight, 0.25)).all())
 
     return np.array(in_threads(still, range(len(frames) - 1)), bool)

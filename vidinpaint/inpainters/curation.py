@@ -28,9 +28,10 @@ KEPT_DETAIL = 0.6  # of the finest detail that it would take away: its measures 
 PLAIN = 0.005  # contrast of a surface on which half of its change is made
 
 
-def curated(inpainted: np.ndarray, mask: np.ndarray) -> np.ndarray:
+def curated(inpainted: np.ndarray, mask: np.ndarray, lines: np.ndarray | None = None) -> np.ndarray:
     """A better copy of a picture, float32 (H, W, 3) RGB in [0, 1], whose mask, bool (H, W), `patchmatch` inpainted.
 
+    lines  the same picture, inpainted by `coherence`. Default: made here
     Raises WeightsError if the network's file is damaged.
     """
     result, box = inpainted.copy(), bounding_box(mask)
@@ -38,8 +39,9 @@ def curated(inpainted: np.ndarray, mask: np.ndarray) -> np.ndarray:
         region = box.expanded(MARGIN, MARGIN, *mask.shape[::-1]).slices
         inside = np.ascontiguousarray(mask[region])
         patches = np.ascontiguousarray(inpainted[region])
+        given = candidates(patches, inside, None if lines is None else lines[region])
         with one_opencv_thread():
-            weighed = TiledNetwork(CURATION, "our network for curation", CHANNELS, 3)(candidates(patches, inside))
+            weighed = TiledNetwork(CURATION, "our network for curation", CHANNELS, 3)(given)
         result[region][inside] = np.clip((patches + _limited(weighed - patches, patches))[inside], 0, 1)
     return result
 
@@ -58,9 +60,9 @@ def _finer_than(picture: np.ndarray, sigma: float) -> np.ndarray:
     return np.asarray(picture - cv2.GaussianBlur(picture, (0, 0), sigma))
 
 
-def candidates(inpainted: np.ndarray, mask: np.ndarray) -> np.ndarray:
+def candidates(inpainted: np.ndarray, mask: np.ndarray, lines: np.ndarray | None = None) -> np.ndarray:
     """float32 (H, W, CHANNELS): the picture, the same with lines and smooth, and the logarithm of 1 + mask's depth."""
-    lines = inpaint_array(Coherence(), inpainted, mask)
+    lines = inpaint_array(Coherence(), inpainted, mask) if lines is None else lines
     smooth = smooth_interpolation(inpainted[None], mask[None])[0]
     depth = np.minimum(distance_outside(mask), MAX_DEPTH)
     return np.dstack([inpainted, lines, smooth, np.log1p(depth)]).astype(np.float32)

@@ -5,6 +5,9 @@ from typing import NamedTuple
 
 import numpy as np
 
+from vidinpaint.numerics.kernels import kernel, run_in_ranges
+from vidinpaint.numerics.threads import shared_out
+
 
 class PixelArrays(NamedTuple):
     """The arrays of `MaskPixels`, as one argument of a kernel."""
@@ -29,11 +32,18 @@ class MaskPixels:
     @classmethod
     def of(cls, masks: np.ndarray, frames: slice = slice(None)) -> "MaskPixels":
         """All True pixels of masks bool (T, H, W), or only those of the given frames."""
-        t, y, x = np.unravel_index(np.flatnonzero(masks[frames]), masks[frames].shape)  # faster than `nonzero`
-        t = t * (frames.step or 1) + (frames.start or 0)
-        offsets = np.zeros(len(masks) + 1, np.int64)
-        np.cumsum(np.bincount(t, minlength=len(masks)), out=offsets[1:])
-        return cls(offsets, y.astype(np.int32), x.astype(np.int32))
+        counts = np.zeros(len(masks) + 1, np.int64)
+        counts[1:][frames] = [np.count_nonzero(mask) for mask in masks[frames]]
+        offsets = np.cumsum(counts)
+        pixels = cls(offsets, *np.empty((2, offsets[-1]), np.int32))
+
+        def find(t: int) -> None:
+            own, places = slice(*offsets[t : t + 2]), np.flatnonzero(masks[t]).astype(np.int32)
+            pixels.y[own] = places // masks.shape[2]
+            pixels.x[own] = places - pixels.y[own] * masks.shape[2]
+
+        shared_out(find, np.flatnonzero(counts[1:]).tolist())
+        return pixels
 
     def __len__(self) -> int:
         return len(self.y)
@@ -50,6 +60,17 @@ class MaskPixels:
 
     def index_map(self, shape: tuple[int, ...]) -> np.ndarray:
         """int32 (T, H, W): the entry of each pixel, -1 where it is not in the list."""
-        index = np.full(shape, -1, np.int32)
-        index[self.t, self.y, self.x] = np.arange(len(self), dtype=np.int32)
+        index = np.empty(shape, np.int32)
+        run_in_ranges(_number, len(index), self.arrays, index)
         return index
+
+
+@kernel
+def _number(start, stop, mask_pixels, index):  # type: ignore[no-untyped-def]
+    offsets, ys, xs = mask_pixels
+    for t in range(start, stop):
+        for y in range(index.shape[1]):
+            for x in range(index.shape[2]):
+                index[t, y, x] = -1
+        for k in range(offsets[t], offsets[t + 1]):
+            index[t, ys[k], xs[k]] = k

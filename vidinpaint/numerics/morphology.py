@@ -1,15 +1,17 @@
 """Morphology of masks: `dilate` widens them, `distance_outside` measures how deep a pixel lies in them."""
 
+from functools import lru_cache
 from typing import Literal
 
 import cv2
 import numpy as np
 
 from vidinpaint.core.window import Box
+from vidinpaint.numerics.kernels import kernel
 from vidinpaint.numerics.threads import in_threads
 
 Shape = Literal["disc", "ellipse", "square"]
-ROW_BY_ROW = 12  # pixels; the radius from which on `_widened_by_rows` is faster than OpenCV
+FEW = 4  # pixels; the radius from which on `_paint_runs` is faster than OpenCV
 
 
 def dilate(mask: np.ndarray, radius: int, shape: Shape = "ellipse") -> np.ndarray:
@@ -26,35 +28,41 @@ def dilate(mask: np.ndarray, radius: int, shape: Shape = "ellipse") -> np.ndarra
         new = changed(mask)
         return np.stack(in_threads(lambda one: dilate(one, radius, shape), mask[new]))[np.cumsum(new) - 1]
     box, widened = bounding_box(mask), np.zeros(mask.shape, bool)
-    if box:
+    if box and (shape == "square" or radius < FEW):
         region = box.expanded(radius, radius, *mask.shape[::-1]).slices  # the part of the frame that can change
-        widened[region] = _widened(mask[region], radius, shape)
+        element = np.abs(np.arange(-radius, radius + 1)) <= _half_widths(radius, shape)[:, None]
+        widened[region] = cv2.dilate(mask[region].astype(np.uint8), element.view(np.uint8)).view(bool)
+    elif box:
+        _paint_runs(_runs(mask, box), _half_widths(radius, shape), widened)
     return widened
 
 
-def _widened(mask: np.ndarray, radius: int, shape: Shape) -> np.ndarray:
-    if shape == "disc":
-        return np.asarray(distance_outside(~mask) <= radius)
-    side = 2 * radius + 1
-    element = cv2.getStructuringElement(cv2.MORPH_ELLIPSE if shape == "ellipse" else cv2.MORPH_RECT, (side, side))
-    if shape == "square" or radius < ROW_BY_ROW:
-        return np.asarray(cv2.dilate(mask.astype(np.uint8), element) > 0)
-    return _widened_by_rows(mask, (element[radius:].sum(1) // 2).tolist())
+@lru_cache(64)
+def _half_widths(radius: int, shape: Shape) -> np.ndarray:
+    """int64 (2 * radius + 1,): how far each row of the shape reaches to both sides."""
+    exact = np.sqrt(radius**2 - np.arange(-radius, radius + 1) ** 2)
+    widths = {"disc": np.floor(exact), "ellipse": np.rint(exact), "square": np.full_like(exact, radius)}
+    return np.asarray(widths[shape], np.int64)
 
 
-def _widened_by_rows(mask: np.ndarray, half_widths: list[int]) -> np.ndarray:
-    """As by a convex, symmetric element, of which these are the rows from the middle one outwards.
+def _runs(mask: np.ndarray, box: Box) -> np.ndarray:
+    """int64 (N, 3): row, start and stop of each run of True pixels, all of which lie in the box."""
+    padded = np.zeros((box.height, box.width + 2), bool)
+    padded[:, 1:-1] = mask[box.slices]
+    rows, columns = np.divmod(np.flatnonzero(padded.ravel()[1:] != padded.ravel()[:-1]), box.width + 2)
+    return np.column_stack([rows[::2] + box.y, columns.reshape(-1, 2) + box.x])
 
-    The time grows with its radius, where that of OpenCV grows with its area.
-    """
-    wide, widened, reached = mask.astype(np.uint8), np.zeros(mask.shape, np.uint8), 0
-    for down in reversed(range(min(len(half_widths), len(mask)))):
-        more, reached = half_widths[down] - reached, half_widths[down]
-        if more:
-            wide = cv2.dilate(wide, np.ones((1, 2 * more + 1), np.uint8))
-        widened[down:] |= wide[: len(mask) - down]
-        widened[: len(mask) - down] |= wide[down:]
-    return widened > 0
+
+@kernel
+def _paint_runs(runs, half_widths, widened):  # type: ignore[no-untyped-def]
+    """The time grows with the radius and the length of the outline; that of OpenCV with the areas of both."""
+    (H, W), radius = widened.shape, len(half_widths) // 2
+    for k in range(len(runs)):
+        y, start, stop = runs[k]
+        for row in range(max(0, y - radius), min(H, y + radius + 1)):
+            half = half_widths[row - y + radius]
+            for x in range(np.uint64(max(0, start - half)), np.uint64(min(W, stop + half))):
+                widened[np.uint64(row), x] = True
 
 
 def changed(masks: np.ndarray) -> np.ndarray:
@@ -77,17 +85,24 @@ def distance_outside(mask: np.ndarray) -> np.ndarray:
 
     mask  bool (H, W); pixels are one apart
     """
-    distance = cv2.distanceTransform(mask.astype(np.uint8), cv2.DIST_L2, cv2.DIST_MASK_PRECISE)
-    # OpenCV's last digit may differ from call to call; squares of distances are whole numbers
-    return np.sqrt(np.rint(np.square(distance, dtype=np.float64))).astype(np.float32)
+    distance, box = np.zeros(mask.shape, np.float32), bounding_box(mask)
+    if box:
+        region = box.expanded(1, 1, *mask.shape[::-1]).slices
+        found = cv2.distanceTransform(mask[region].astype(np.uint8), cv2.DIST_L2, cv2.DIST_MASK_PRECISE)
+        # OpenCV's last digit may differ from call to call; squares of distances are whole numbers
+        distance[region] = np.sqrt(np.rint(np.square(found, dtype=np.float64)))
+    return distance
 
 
 def parts_at(mask: np.ndarray, region: np.ndarray) -> np.ndarray:
     """bool (H, W): the mask, and the connected parts of a region that touch it; both bool (H, W)."""
-    count, label = cv2.connectedComponents((region | mask).astype(np.uint8))
-    touching = np.bincount(label[mask], minlength=count) > 0
-    touching[0] = False
-    return np.asarray(touching[label])
+    parts = mask | region
+    if box := bounding_box(parts):
+        count, label = cv2.connectedComponents(parts[box.slices].astype(np.uint8))
+        touching = np.zeros(count, bool)
+        touching[label[mask[box.slices]]] = True
+        parts[box.slices] = touching.take(label)
+    return np.asarray(parts)
 
 
 def without_pinholes(mask: np.ndarray, largest: float) -> np.ndarray:

@@ -25,7 +25,5 @@ def warped(picture: np.ndarray, flow: np.ndarray, border: int = cv2.BORDER_REPLI
 
     border   what lies outside of the picture, for OpenCV. Default: its edge, repeated
     """
-    rows, columns = np.arange(flow.shape[0], dtype=np.float32)[:, None], np.arange(flow.shape[1], dtype=np.float32)
-    return np.asarray(
-        cv2.remap(picture, columns + flow[..., 0], rows + flow[..., 1], cv2.INTER_LINEAR, borderMode=border)
-    )
+    relative = cv2.INTER_LINEAR | cv2.WARP_RELATIVE_MAP
+    return np.asarray(cv2.remap(picture, flow, None, relative, borderMode=border))  # type: ignore[call-overload]

@@ -3,6 +3,8 @@
 import cv2
 import numpy as np
 
+from vidinpaint.numerics.median import median
+
 MIN_GRADIENT, MAX_NOISE = 8.0, 6.0  # grey levels: gradient at which motion is visible, difference that is noise
 
 
@@ -15,12 +17,12 @@ def compare_views(first: np.ndarray, second: np.ndarray, known: np.ndarray) -> t
     dx = cv2.Sobel(first, cv2.CV_32F, 1, 0, scale=0.125)
     dy = cv2.Sobel(first, cv2.CV_32F, 0, 1, scale=0.125)
     textured = known & (dx**2 + dy**2 > MIN_GRADIENT**2)
-    if textured.sum() < 0.002 * textured.size:
+    if np.count_nonzero(textured) < 0.002 * textured.size:
         textured = known
     if not textured.any():
         return 0.0, 0.0
     difference = second[textured] - first[textured]
-    difference -= np.median(difference)
+    difference -= median(difference)
     equal = np.abs(difference) < MAX_NOISE
     near = np.abs(difference) < 2 * MAX_NOISE
     gradients = np.stack([dx[textured][near], dy[textured][near]]).astype(np.float64)

@@ -87,8 +87,12 @@ def shared_out(function: Callable[[_Item], _Result], items: Iterable[_Item]) -> 
                 pass
             raise
 
-    count = len(numbered)
-    helpers = [_pool(os.getpid()).submit(work) for _ in range(min(numba.get_num_threads(), count) - 1)]
+    def help_out() -> None:
+        numba.set_num_threads(threads)  # each thread has its own limit, which nested calls go by
+        work()
+
+    count, threads = len(numbered), numba.get_num_threads()
+    helpers = [_pool(os.getpid()).submit(help_out) for _ in range(min(threads, count) - 1)]
     try:
         work()
     finally:

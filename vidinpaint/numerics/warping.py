@@ -13,14 +13,14 @@ from vidinpaint.numerics.kernels import inner
 @inner
 def corner(position, size):  # type: ignore[no-untyped-def]
     """The pixel before a position along one axis, such that the next one exists too (for size >= 2)."""
-    return np.uint32(min(int(position), max(size - 2, 0)))
+    return np.uint32(np.int32(min(position, np.float32(max(size - 2, 0)))))
 
 
 @inner
 def _along(position, size):  # type: ignore[no-untyped-def]
     """The pixels before and after a position along one axis, and how far it is from the first."""
     before = corner(position, size)
-    return before, np.uint32(min(before + 1, size - 1)), np.float32(position - np.float32(before))
+    return before, np.uint32(before + np.uint32(size > 1)), np.float32(position - np.float32(np.int32(before)))
 
 
 @inner

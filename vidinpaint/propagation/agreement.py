@@ -5,8 +5,7 @@ A colour found along a single long trace through inconsistent flow often shows a
 
 import numpy as np
 
-from vidinpaint.numerics.channels import channel_mean
-from vidinpaint.numerics.kernels import kernel, run_in_ranges
+from vidinpaint.numerics.kernels import inner, kernel, run_in_ranges
 from vidinpaint.numerics.mask_pixels import MaskPixels
 from vidinpaint.propagation.fuse import has_both
 from vidinpaint.propagation.trace import Candidates
@@ -31,25 +30,40 @@ def local_difference(
 
     index int32 (T, H, W): the entry of each pixel in `mask_pixels`, or -1.
     """
-    own = channel_mean(np.abs(candidates.colour[:, 0] - candidates.colour[:, 1]))
-    mean = np.zeros(len(mask_pixels), np.float32)
-    run_in_ranges(
-        _take_mean, len(index), index, mask_pixels.offsets, mask_pixels.y, mask_pixels.x, own, has_both(weights), mean
-    )
+    rows, mean = np.empty((len(mask_pixels), 2), np.float32), np.empty(len(mask_pixels), np.float32)
+    own = np.empty_like(rows)
+    run_in_ranges(_take_mean, len(index), index, mask_pixels.arrays, candidates.colour, weights, own, rows, mean)
     return mean
 
 
 @kernel
-def _take_mean(start, stop, index, offsets, ys, xs, value, counts, mean):  # type: ignore[no-untyped-def]
-    """mean (N,): of the values with `counts` True over 5 x 5 pixels, for each entry of the frames start to stop."""
-    _, H, W = index.shape
+def _take_mean(start, stop, index, mask_pixels, colour, weights, own, rows, mean):  # type: ignore[no-untyped-def]
+    """For the frames start to stop. own, rows (N, 2): room for the sum and the number of differences.
+
+    Those of a row are summed once, for the five pixels above and below that need them.
+    """
+    offsets, ys, xs = mask_pixels
     for t in range(start, stop):
-        for k in range(offsets[t], offsets[t + 1]):
-            total, number = np.float32(0), 0
-            for y in range(max(0, ys[k] - 2), min(H, ys[k] + 3)):
-                for x in range(max(0, xs[k] - 2), min(W, xs[k] + 3)):
-                    j = index[t, y, x]
-                    if j >= 0 and counts[j]:
-                        total += value[j]
-                        number += 1
-            mean[k] = total / np.float32(max(number, 1))
+        entries, first, last = index[t], np.uint64(offsets[t]), np.uint64(offsets[t + 1])
+        for k in range(first, last):
+            counts = np.float32(weights[k, 0] > 0 and weights[k, 1] > 0)
+            apart = np.float32(0)
+            for c in range(3):
+                apart += abs(colour[k, 0, c] - colour[k, 1, c])
+            own[k, 0], own[k, 1] = counts * apart / np.float32(3), counts
+        for k in range(first, last):
+            rows[k, 0], rows[k, 1] = _sums(entries[ys[k]], xs[k], own)
+        for k in range(first, last):
+            total, number = _sums(entries[:, xs[k]], ys[k], rows)
+            mean[k] = total / max(number, np.float32(1))
+
+
+@inner
+def _sums(line, middle, values):  # type: ignore[no-untyped-def]
+    """Of the values (N, 2) of the entries in a row or column, up to 2 pixels from its pixel `middle`."""
+    first, second = np.float32(0), np.float32(0)
+    for place in range(np.uint64(max(0, middle - 2)), np.uint64(min(len(line), middle + 3))):
+        if line[place] >= 0:
+            first += values[np.uint32(line[place]), 0]
+            second += values[np.uint32(line[place]), 1]
+    return first, second

@@ -11,9 +11,11 @@ Changes of light in only a part of the picture are left to `seams.py`.
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+import cv2
 import numpy as np
 
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.channels import pixels_where
+from vidinpaint.numerics.threads import frame_by_frame, in_threads
 from vidinpaint.propagation.exposure_change import Change, Motion, Thumbnail, change_between
 
 DISTANCES = (1, 3)
@@ -61,20 +63,20 @@ class Levels:
         """Frames float32 (T, H, W, 3) in the common exposure; the same array if no frame changes."""
         if not len(self.changed):
             return frames
-        levelled = frames.copy()
-        for t in self.changed:
-            levelled[t] = frames[t] * self.gain[t] + self.offset[t]
-        return levelled
+        lines = np.dstack([self.gain[..., None] * np.eye(3), self.offset])
+        return frame_by_frame(lambda frame, line: (cv2.transform(frame[0], line[0])[None],), frames, lines)[0]
 
     def restore(self, pixels: np.ndarray, inpainted: np.ndarray, frames: np.ndarray) -> np.ndarray:
         """Each frame in its own exposure: inpainted pixels (bool (T, H, W)) changed back, all others from frames."""
         if not len(self.changed):
             return pixels
         restored = pixels.copy()
-        for t in self.changed:
-            region = inpainted[t]
-            restored[t] = frames[t]
-            restored[t][region] = np.clip((pixels[t][region] - self.offset[t]) / self.gain[t], 0, 1)
+
+        def restore(t: int) -> None:
+            line = np.column_stack([np.eye(3), -self.offset[t]]) / self.gain[t, :, None]
+            restored[t] = pixels_where(inpainted[t], np.clip(cv2.transform(pixels[t], line), 0, 1), frames[t])
+
+        in_threads(restore, self.changed)
         return restored
 
 

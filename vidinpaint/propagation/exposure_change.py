@@ -128,8 +128,8 @@ def _measured(first: Thumbnail, second: Thumbnail, flow: np.ndarray) -> tuple[Ch
     if len(pairs) < MIN_PAIRS or covered < MIN_SEEN:
         return None, np.ones(1)
     gain, offset, mean, residual = _line(pairs, median(pairs[:, 3:] - pairs[:, :3]))
-    unchanged = np.median(np.abs(pairs[:, 3:] - pairs[:, :3]).max(1))
-    return Change(gain, offset, mean, 1.0, float(unchanged / max(np.median(residual), EXACT))), residual
+    unchanged = median(np.abs(pairs[:, 3:] - pairs[:, :3]).max(1))
+    return Change(gain, offset, mean, 1.0, float(unchanged / max(median(residual), EXACT))), residual
 
 
 def _even(pixels: np.ndarray) -> np.ndarray:

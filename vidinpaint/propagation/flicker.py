@@ -5,21 +5,33 @@ jumps between them. Only changes clearly larger than those around the mask are s
 stays sharp, and keeps its grain. Source: Bonneel et al. 2015, Blind Video Temporal Consistency, section 3.
 """
 
+from itertools import compress
+from typing import NamedTuple
+
 import cv2
 import numpy as np
 
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.numerics.channels import channel_mean
 from vidinpaint.numerics.kernels import kernel
+from vidinpaint.numerics.median import median
 from vidinpaint.numerics.morphology import bounding_box, dilate
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.numerics.warping import bilinear_vector, on_grid, sample_colour
 
 ROUNDS = 3  # each reaches one frame farther
 AROUND = 5  # pixels around a mask whose change is the usual one
-AVERAGED = (5, 5)  # pixels that flicker together
+AVERAGED = 5  # pixels of a side that flicker together
 MIN_FLICKER, MIN_RATIO = 1.5 / 255, 2.0  # of a correction: its size, and its square relative to the usual one
 MIN_SHARE = 0.01  # of the inpainted pixels of a frame, which must flicker for it to be corrected
+
+
+class _Correction(NamedTuple):
+    """Rows and columns of the pixels that flicker, their new colours (N, 3), and the threshold: see `_least`."""
+
+    where: tuple[np.ndarray, np.ndarray]
+    colours: np.ndarray
+    least: np.float32
 
 
 def reduce_flicker(pixels: np.ndarray, inpainted: np.ndarray, flow: FlowPair) -> None:
@@ -29,36 +41,45 @@ def reduce_flicker(pixels: np.ndarray, inpainted: np.ndarray, flow: FlowPair) ->
     """
     frames = [t for t in range(1, len(pixels) - 1) if inpainted[t].any() and not flow.static[t - 1 : t + 1].any()]
     nothing = np.zeros(inpainted.shape[1:], bool)  # is hidden: inpainted pixels are sources, too
+    found: dict[int, _Correction] = {}
     for _ in range(ROUNDS):
-        corrections = in_threads(lambda t: _correction(pixels, inpainted[t], nothing, flow, t), frames)
-        found = {t: correction for t, correction in zip(frames, corrections) if correction}
-        for t, (where, colours) in found.items():
-            pixels[t][where] = colours
-        frames = list(found)
+        corrections = in_threads(lambda t: _correction(pixels, inpainted[t], nothing, flow, t, found.get(t)), frames)
+        found.update((t, correction) for t, correction in zip(frames, corrections) if correction)
+        frames = list(compress(frames, corrections))
+        for t in frames:
+            pixels[t][found[t].where] = found[t].colours
 
 
 def _correction(
-    pixels: np.ndarray, mask: np.ndarray, nothing: np.ndarray, flow: FlowPair, t: int
-) -> tuple[tuple[np.ndarray, np.ndarray], np.ndarray] | None:
-    """Rows and columns of the pixels that flicker in frame t, and their new colours (N, 3); None if hardly any do."""
+    pixels: np.ndarray, mask: np.ndarray, nothing: np.ndarray, flow: FlowPair, t: int, last: _Correction | None
+) -> _Correction | None:
+    """That of frame t; None if hardly any pixels flicker. After one, only the pixels that it has changed may."""
+    enough = MIN_SHARE * np.count_nonzero(mask)
+    if last:
+        mask = np.zeros_like(mask)
+        mask[last.where] = True
     box = bounding_box(mask)
     assert box  # its caller has chosen such frames
     box = box.expanded(AROUND, AROUND, *mask.shape[::-1])
     mask = mask[box.slices]
-    compared, change = dilate(mask, AROUND, "square"), np.zeros((*mask.shape, 3), np.float32)
-    colour = np.empty(3, np.float32)
+    compared = dilate(mask, AVERAGED // 2 if last else AROUND, "square")
+    change, colour = np.zeros((*mask.shape, 3), np.float32), np.empty(3, np.float32)
     for other, motion in ((t - 1, flow.backward[t - 1]), (t + 1, flow.forward[t])):
         _add_difference(pixels[t], pixels[other], nothing, motion, flow.step, box.y, box.x, compared, colour, change)
     change /= 3  # to the mean of the three frames
-    size = cv2.blur(channel_mean(change * change), AVERAGED)
-    usual = 0.0 if mask.all() else float(np.median(size[compared & ~mask]))
-    least = np.float32(max(MIN_FLICKER**2, MIN_RATIO * usual))
-    y, x = np.nonzero(mask & (size > least))
-    if len(y) < MIN_SHARE * np.count_nonzero(mask):
+    size = cv2.blur(channel_mean(change * change), (AVERAGED, AVERAGED))
+    least = last.least if last else _least(size[compared & ~mask])
+    y, x = np.divmod(np.flatnonzero(mask & (size > least)), box.width)
+    if len(y) < enough:
         return None
     share = 1 - least / size[y, x]
     where = y + box.y, x + box.x
-    return where, np.clip(pixels[t][where] + share[:, None] * change[y, x], 0, 1)
+    return _Correction(where, np.clip(pixels[t][where] + share[:, None] * change[y, x], 0, 1), least)
+
+
+def _least(around: np.ndarray) -> np.float32:
+    """The mean square above which a change is flicker, from those (N,) around the mask."""
+    return np.float32(max(MIN_FLICKER**2, MIN_RATIO * float(median(around)) if len(around) else 0))
 
 
 @kernel

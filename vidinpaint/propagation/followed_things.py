@@ -11,6 +11,7 @@ from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.window import Box
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.morphology import bounding_box, dilate
+from vidinpaint.numerics.threads import in_threads
 
 TOUCHING = 6  # pixels between a thing and a mask that may hide a part of it
 NEAR_MASK = 10  # pixels beside a mask whose motion is not measured
@@ -89,9 +90,9 @@ def follow_things(greys: Greys, masks: np.ndarray, flow: FlowPair) -> Iterator[F
     What is seen for a moment only, or hardly travels, is an error of the flow more often than a thing.
     """
     passing = flow.passing_pixels(*masks.shape[1:])
-    if passing is None:
+    if passing is None or not passing.any():
         return
-    labels = [cv2.connectedComponents(things.astype(np.uint8))[1] for things in passing]
+    labels = in_threads(lambda things: cv2.connectedComponents(things.astype(np.uint8))[1], passing)
     for t, (label, mask) in enumerate(zip(labels, dilate(masks, TOUCHING))):
         for number in np.unique(label[mask & (label > 0)]):
             if np.count_nonzero(label == number) >= MIN_AREA:  # 0 if it was followed from an earlier frame
@@ -113,7 +114,8 @@ def _follow(greys: Greys, flow: FlowPair, labels: list[np.ndarray], at: int, reg
     places, ground = np.full((2, len(labels), 2), np.nan, np.float32)
     places[at] = ground[at] = 0
     extent = [_box_of(region)]
-    for direction in (1, -1):
+
+    def follow(direction: int) -> None:
         seen, own, lost = region, np.zeros(2, np.float32), 0
         for t in range(at, len(labels) - 1 if direction > 0 else 0, direction):
             following = t + direction
@@ -131,6 +133,8 @@ def _follow(greys: Greys, flow: FlowPair, labels: list[np.ndarray], at: int, reg
                 break
             box, (x, y) = _box_of(seen), np.rint(places[following]).astype(int)
             extent.append(Box(box.x - int(x), box.y - int(y), box.width, box.height))
+
+    in_threads(follow, (1, -1))
     labels[at][region] = 0
     return FollowedThing(reduce(Box.union, extent), at, places, ground)
 

@@ -90,19 +90,7 @@ def measure_noise(pixels: np.ndarray, inpainted: np.ndarray, flow: FlowPair | No
     if len(pixels) < 2 or not inpainted.any():
         return None
     pairs = np.unique(np.linspace(0, len(pixels) - 2, min(PAIRS, len(pixels) - 1)).astype(int))
-    measured = []
-    for pair in pairs.tolist():
-        hidden = inpainted[pair] | inpainted[pair + 1]
-        ring = dilate(hidden, RING, "square") & ~hidden
-        if flow is not None and not flow.static[pair]:
-            resting = ring & _resting(flow, pair, ring.shape)
-            ring = resting & (resting.sum() >= MIN_RESTING * ring.sum())
-        if not ring.any():
-            continue
-        rows, columns = _bounds(ring)
-        difference = pixels[pair + 1][rows, columns] - pixels[pair][rows, columns]
-        ring = ring[rows, columns]
-        measured.append((difference, ring, _variance(difference, ring)))
+    measured = [one for one in in_threads(lambda pair: _around(pixels, inpainted, flow, pair), pairs.tolist()) if one]
     places = [variance[ring] for _, ring, variance in measured]
     if not places or sum(map(len, places)) < MIN_PLACES:
         return None
@@ -126,10 +114,26 @@ def measure_noise(pixels: np.ndarray, inpainted: np.ndarray, flow: FlowPair | No
     return Noise(covariance, np.array([sums[0] / max(sums[1], 1e-12) for sums in (down, across)]))
 
 
+def _around(
+    pixels: np.ndarray, inpainted: np.ndarray, flow: FlowPair | None, pair: int
+) -> tuple[np.ndarray, np.ndarray, np.ndarray] | None:
+    """The difference of two frames, the resting places around the masks, and their variance; None without any."""
+    hidden = inpainted[pair] | inpainted[pair + 1]
+    ring = dilate(hidden, RING, "square") & ~hidden
+    if flow is not None and not flow.static[pair]:
+        resting = ring & _resting(flow, pair, ring.shape)
+        ring = resting & (np.count_nonzero(resting) >= MIN_RESTING * np.count_nonzero(ring))
+    if not ring.any():
+        return None
+    region = _bounds(ring)
+    difference = pixels[pair + 1][region] - pixels[pair][region]
+    return difference, ring[region], _variance(difference, ring[region])
+
+
 def _resting(flow: FlowPair, pair: int, shape: tuple[int, ...]) -> np.ndarray:
     """bool (H, W): places that move less than MAX_MOTION."""
     side = -(-PLACE // flow.step)
-    still = (np.abs(cv2.blur(flow.forward[pair], (side, side))) < MAX_MOTION).all(2)
+    still = np.maximum(*cv2.split(np.abs(cv2.blur(flow.forward[pair], (side, side))))) < MAX_MOTION
     if flow.step > 1:
         still = np.repeat(np.repeat(still, flow.step, 0), flow.step, 1)[: shape[0], : shape[1]]
     return np.asarray(still)

@@ -12,6 +12,7 @@ import numpy as np
 
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.window import Box
+from vidinpaint.numerics.channels import channel_max
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import in_threads, one_opencv_thread
 from vidinpaint.propagation.followed_things import FollowedThing, Greys, follow_things
@@ -168,7 +169,7 @@ def _paint(
 
 def _differs(picture: np.ndarray, ground: np.ndarray) -> np.ndarray:
     """bool (h, w) of two pictures float32 (h, w, 3)."""
-    return np.asarray(np.abs(picture - ground).max(-1) > DIFFERENT / 255)
+    return np.asarray(channel_max(np.abs(picture - ground)) > DIFFERENT / 255)
 
 
 def _frames_to_compare(own: np.ndarray, t: int) -> list[int]:

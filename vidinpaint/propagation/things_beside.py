@@ -12,6 +12,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.numerics.channels import channel_max
+from vidinpaint.numerics.median import median
 from vidinpaint.numerics.morphology import bounding_box, dilate, parts_at
 from vidinpaint.numerics.threads import in_threads
 
@@ -39,7 +40,7 @@ class ThingsBeside:
 
     def missed_parts(self) -> np.ndarray:
         """bool (T, H, W): a foot, a hand, a tail that touches the masks, without the masks."""
-        return np.stack([things.missed_parts() for things in self._of_frame])
+        return np.stack(in_threads(_Things.missed_parts, self._of_frame))
 
     def others(self) -> np.ndarray:
         """bool (T, H, W): things that only pass by."""
@@ -69,7 +70,7 @@ class _Things:
         self._other[0] = False
 
     def others(self) -> np.ndarray:
-        return np.asarray(self._other[self._label])
+        return np.asarray(self._other.take(self._label)) if self._other.any() else np.zeros_like(self._mask)
 
     def missed_parts(self) -> np.ndarray:
         own = ~self._other & (self._area < MAX_AREA * np.count_nonzero(self._mask))
@@ -80,7 +81,7 @@ class _Things:
 
 def _recognised(things: Iterable[np.ndarray], masks: np.ndarray, apart: int = APART) -> list[_Things]:
     """The things of each frame, bool (H, W), where the frames before and after have told which ones pass by."""
-    of_frame = [_Things(*one, apart) for one in zip(things, masks)]
+    of_frame = in_threads(lambda one: _Things(*one, apart), zip(things, masks))
     for direction in (of_frame, of_frame[::-1]):
         for before, now in itertools.pairwise(direction):
             now.recognise(before)
@@ -93,7 +94,7 @@ def _differing(frame: np.ndarray, background: np.ndarray, compared: np.ndarray) 
     if box:
         region = box.expanded(AVERAGED, AVERAGED, *compared.shape[::-1]).slices
         difference = _difference(frame[region], background[region], compared[region])
-        usual = float(np.median(difference[compared[region]]))
+        usual = float(median(difference[compared[region]]))
         differing[region] &= difference > max(MIN_DIFFERENCE, MIN_RATIO * usual)
     return differing
 

@@ -167,7 +167,7 @@ def _join(k, side, unknown, index, x, y, total, hops_now, candidates):  # type: 
         if entry < 0 or frame[entry, side] != source:
             continue
         own_x, own_y = position[entry, side, 0] - column, position[entry, side, 1] - row
-        if max(abs(own_x - near_x), abs(own_y - near_y)) < TOGETHER:
+        if source < 0 or max(abs(own_x - near_x), abs(own_y - near_y)) < TOGETHER:
             covered += weight
             moved_x += weight * own_x
             moved_y += weight * own_y

@@ -217,8 +217,10 @@ def _inpaint_from(
     plates: list[bool] = []
     if unknown.any():
         farthest = max((abs(other.frame.index - target.index) for other in references), default=1) or 1
-        for other, homography in _best_sources(references, target, alignments, box, unknown):
-            warped.append(warp_source(pixels, unknown, box, other.frame, other.provenance, homography))
+        best = list(_best_sources(references, target, alignments, box, unknown))
+        sources = [(other.frame, other.provenance, homography) for other, homography in best]
+        warped = in_threads(lambda source: warp_source(pixels, unknown, box, *source), sources)
+        for other, _ in best:
             plates.append(other.frame.is_plate)
             penalties.append(TIME_PENALTY * abs(other.frame.index - target.index) / farthest)
     if not warped:

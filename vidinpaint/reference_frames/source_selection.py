@@ -13,8 +13,9 @@ from collections.abc import Sequence
 import cv2
 import numpy as np
 
-from vidinpaint.numerics.channels import channel_mean
+from vidinpaint.numerics.channels import channel_mean, per_channel, pixels_where
 from vidinpaint.numerics.laplace import push_pull, smooth_interpolation
+from vidinpaint.numerics.median import median
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.reference_frames.warp_source import WarpedSource
 
@@ -60,10 +61,10 @@ def select_sources(
     index[~fits] = _any_plate(valid, plates)[~fits]
     pixels = _blend(matched, valid, index)
     found = index >= 0
-    offset = np.where(ring & found, 1, 0)[..., None] * (target - pixels)
+    offset = target - pixels
     border = ring & found & dilate(unknown, 2, "square")
     if border.any():
-        membrane = smooth_interpolation(offset[None].astype(np.float32), ~border[None])[0]
+        membrane = smooth_interpolation(offset[None], ~border[None])[0]
         pixels = pixels + np.clip(membrane, -MAX_CORRECTION, MAX_CORRECTION)
     return np.clip(pixels, 0, 1).astype(np.float32), np.where(unknown, index, -1).astype(np.int16)
 
@@ -83,12 +84,13 @@ def _match_exposure(target: np.ndarray, ring: np.ndarray, source: WarpedSource) 
     if region.sum() < 50:
         return source.pixels
     result, step = source.pixels.copy(), -(-int(region.sum()) // COMPARED)
-    shown, wanted = source.pixels[region][::step], target[region][::step]
+    compared = np.flatnonzero(region)[::step]
+    shown, wanted = (each.reshape(-1, 3).take(compared, 0) for each in (source.pixels, target))
     for channel in range(3):
         x, y = shown[:, channel], wanted[:, channel]
         gain, offset = _robust_line(x, y)
         before, after = np.abs(y - x), np.abs(y - gain * x - offset)
-        if np.median(after) < MAX_ERROR_RATIO * np.median(before):
+        if median(after) < MAX_ERROR_RATIO * median(before):
             result[..., channel] = gain * source.pixels[..., channel] + offset
     return result
 
@@ -96,10 +98,10 @@ def _match_exposure(target: np.ndarray, ring: np.ndarray, source: WarpedSource) 
 def _robust_line(x: np.ndarray, y: np.ndarray) -> tuple[float, float]:
     """Gain (0.5 to 2) and offset of y against x: from their spread first, then without the worse half of the pixels."""
     gain = _gain(float(np.ptp(np.quantile(x, (0.2, 0.8)))), float(np.ptp(np.quantile(y, (0.2, 0.8)))))
-    offset = float(np.median(y - gain * x))
+    offset = float(median(y - gain * x))
     for _ in range(3):
         residual = np.abs(y - gain * x - offset)
-        inliers = residual <= np.median(residual)
+        inliers = residual <= median(residual)
         covariance = np.cov(x[inliers], y[inliers])
         gain = _gain(float(covariance[0, 0]), float(covariance[0, 1]))
         offset = float(np.mean(y[inliers]) - gain * np.mean(x[inliers]))
@@ -126,12 +128,9 @@ def _distance_to_median(matched: Sequence[np.ndarray], valid: np.ndarray) -> np.
     if len(matched) < 3:
         return result
     grey = np.stack([channel_mean(pixels) for pixels in matched])
-    grey[~valid] = np.nan
-    enough = valid.sum(0) >= 3
-    median = np.nanmedian(grey[:, enough], 0)
-    distance = np.abs(grey[:, enough] - median)
-    result[:, enough] = np.where(np.isnan(distance), 0, np.minimum(distance, MAX_ERROR))
-    return result
+    count, ordered = valid.sum(0), np.sort(np.where(valid, grey, np.float32(np.inf)), 0)
+    low, high = np.take_along_axis(ordered, np.stack([np.maximum(count - 1, 0), count]) // 2, 0)
+    return np.where(valid & (count >= 3), np.minimum(np.abs(grey - (low + high) / 2), MAX_ERROR), result)
 
 
 def _mean_around(cost: np.ndarray, valid: np.ndarray) -> np.ndarray:
@@ -152,9 +151,9 @@ def _cheapest(costs: np.ndarray) -> np.ndarray:
 
 def _contrast(target: np.ndarray, ring: np.ndarray) -> np.ndarray:
     """float32 (h, w): the ring's deviation from its local mean, interpolated smoothly into the mask."""
-    weight = np.maximum(cv2.blur(ring.astype(np.float32), NEIGHBOURHOOD), 1e-6)[..., None]
-    mean = cv2.blur(np.where(ring[..., None], target, np.float32(0)), NEIGHBOURHOOD) / weight
-    deviation = np.abs(target - mean).mean(-1, keepdims=True)
+    weight = np.maximum(cv2.blur(ring.astype(np.float32), NEIGHBOURHOOD), 1e-6)
+    mean = cv2.blur(pixels_where(ring, target, np.zeros_like(target)), NEIGHBOURHOOD) / per_channel(weight)
+    deviation = channel_mean(np.abs(target - mean))[..., None]
     return np.asarray(push_pull(deviation, ring)[..., 0])
 
 
@@ -164,6 +163,6 @@ def _blend(matched: Sequence[np.ndarray], valid: np.ndarray, index: np.ndarray) 
     total_weight = np.zeros(index.shape, np.float32)
     for k, pixels in enumerate(matched):
         weight = cv2.GaussianBlur((index == k).astype(np.float32), (0, 0), SEAM_SIGMA) * valid[k]
-        total += weight[..., None] * pixels
+        total += per_channel(weight) * pixels
         total_weight += weight
-    return total / np.maximum(total_weight, 1e-6)[..., None]
+    return total / per_channel(np.maximum(total_weight, 1e-6))

@@ -115,7 +115,8 @@ class EstimateFlow(Settings):
         del first  # large, and no longer needed
         if flow.background:
             return flow
-        passes = passes or (2 if not (outlined and method.completes) and needs_second_pass(flow, mask, follows) else 1)
+        if not passes:  # beside an object, a draft still shows its soft edge and its shadow
+            passes = 2 if not (outlined and method.completes) and needs_second_pass(flow, mask, follows) else 1
         for _ in range(passes - 1):
             static = flow.static
             if static.all():

@@ -14,7 +14,7 @@ from vidinpaint.core.window import Box, Window
 from vidinpaint.flow.dis import Dis
 from vidinpaint.flow.estimate import background_flow, flow_around, passing_by
 from vidinpaint.masks.fit import MaskFit
-from vidinpaint.numerics.channels import channel_min
+from vidinpaint.numerics.channels import channel_min, pixels_where
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import in_threads, one_opencv_thread
 from vidinpaint.propagation.exposure import Levels
@@ -160,7 +160,7 @@ def _found(
         joined = masks | found
         near = dilate(joined, reach)
         hidden = near | others
-        pixels, unknown = np.where(hidden[..., None], np.float32(0), frames), hidden.copy()
+        pixels, unknown = pixels_where(hidden, np.zeros_like(frames), frames), hidden.copy()
         propagate_at_rest(pixels, unknown)
         missing = unknown & ~joined & searched  # what is under the masks is not compared
         if missing.any():

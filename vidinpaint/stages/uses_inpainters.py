@@ -15,6 +15,7 @@ from vidinpaint.inpainters.exemplar.repeats import with_repeats
 from vidinpaint.inpainters.interface import ImageInpainter, VideoInpainter, inpaint_array
 from vidinpaint.inpainters.pde.coherence import Coherence
 from vidinpaint.inpainters.pde.harmonic import Harmonic
+from vidinpaint.numerics.threads import in_threads
 from vidinpaint.propagation.synthesise import InpaintImage
 
 Options = Mapping[str, Mapping[str, Any]]
@@ -71,7 +72,9 @@ def image_synthesis(name: str, options: Options, detail: float, curation: bool =
 
     def synthesise(image: np.ndarray, mask: np.ndarray) -> np.ndarray:
         if curation and type(inpainter) is PatchMatch:  # the network has learned to weigh patches, not patterns
-            result = curated(inpaint_array(replace(inpainter, repeats=False), image, mask), mask)
+            methods = replace(inpainter, repeats=False), Coherence()
+            patches, lines = in_threads(lambda method: inpaint_array(method, image, mask), methods)
+            result = curated(patches, mask, lines)
             result = with_repeats(result, mask) if inpainter.repeats else result
         else:
             result = inpaint_array(inpainter, image, mask)

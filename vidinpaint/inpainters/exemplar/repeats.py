@@ -8,6 +8,7 @@ Completion using Planar Structure Guidance, which finds the planes from vanishin
 """
 
 from contextlib import suppress
+from functools import partial
 from typing import NamedTuple
 
 import cv2
@@ -19,7 +20,7 @@ from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.local_mean import local_mean
 from vidinpaint.numerics.morphology import dilate, distance_outside
 from vidinpaint.numerics.resampling import block_means
-from vidinpaint.numerics.threads import one_opencv_thread
+from vidinpaint.numerics.threads import in_threads, one_opencv_thread
 
 SIZE = 160  # pixels; larger regions are compared in a smaller picture, in which all other lengths are measured
 RING, REACH = 14, 160  # pixels around a region that are compared, and in which they are looked for
@@ -66,8 +67,8 @@ def _continue(picture: np.ndarray, mask: np.ndarray, region: np.ndarray, scale: 
     """Continue the pattern around one region of the mask, in place; it is compared `scale` times smaller."""
     view = _view(picture, mask, region, scale)
     box = Box(*cv2.boundingRect((view.ring + view.inside).astype(np.uint8)))
-    maps = [_aligned(view, box, shift) for shift in _shifts(view, box)]
-    errors = np.array([_error(view, box, each) for each in maps])
+    maps = in_threads(partial(_aligned, view, box), _shifts(view, box))
+    errors = np.array(in_threads(partial(_error, view, box), maps))
     if not maps or errors.min() >= POOR:
         return
     weights = errors**-3 / (errors**-3).sum(0)
@@ -97,13 +98,10 @@ def _shifts(view: _View, box: Box) -> list[tuple[int, int]]:
     ring, inside = view.ring[box.slices], view.inside[box.slices]
     own = view.pattern[box.slices] * ring
 
-    def sums(values: np.ndarray, weights: np.ndarray) -> np.ndarray:
-        return np.asarray(cv2.matchTemplate(values, weights, cv2.TM_CCORR))
-
-    shown = sums(known, ring)
-    energy = sums(pattern**2, ring) + sums(known, own**2) + FLAT * ring.size
-    distance = 1 - 2 * sums(pattern, own) / energy
-    distance[(shown <= MIN_RING * ring.sum()) | (sums(known, inside) < MIN_INSIDE * inside.sum())] = MAX_DISTANCE
+    pairs = (known, ring), (known, inside), (pattern**2, ring), (known, own**2), (pattern, own)
+    shown, shown_inside, there, here, both = in_threads(lambda two: cv2.matchTemplate(*two, cv2.TM_CCORR), pairs)
+    distance = 1 - 2 * both / (there + here + FLAT * ring.size)
+    distance[(shown <= MIN_RING * ring.sum()) | (shown_inside < MIN_INSIDE * inside.sum())] = MAX_DISTANCE
     ys, xs = np.nonzero((distance <= cv2.erode(distance, APART)) & (distance < MAX_DISTANCE))
     return [(xs[k] - across, ys[k] - down) for k in np.argsort(distance[ys, xs], kind="stable")[:PLACES]]
 

@@ -14,7 +14,9 @@ import cv2
 import numpy as np
 
 from vidinpaint.numerics.channels import channel_max, channel_mean, channel_min, per_channel
+from vidinpaint.numerics.median import median
 from vidinpaint.numerics.morphology import bounding_box, dilate, parts_at
+from vidinpaint.numerics.resampling import block_means
 from vidinpaint.numerics.threads import in_threads
 
 AVERAGED = 7  # pixels; size of the neighbourhoods that have one gain
@@ -23,7 +25,8 @@ MAX_GAIN = 0.93  # of a shadow; a fainter one is not seen
 MIN_GAIN = 0.12  # of a shadow away from its object; what is darker there is an object itself
 MAX_UNEXPLAINED = 0.5  # of the difference to the background that a gain may leave
 MAX_TINT = 1.28  # largest ratio of the gains of two colours
-AROUND, DEVIATIONS = 41, 2.5  # pixels in which chance differences are measured; times that a shadow exceeds them
+BLOCK, AROUND = 2, 21  # pixels of a block, and blocks in which chance differences are measured
+DEVIATIONS = 2.5  # times that a shadow exceeds them
 BLACK = 0.01  # added to every brightness, so that the noise of the darkest places has no large logarithm
 CONTACT, UNDER = 5, 12  # pixels beside and below an object in which all that is darker than the ground is its shadow
 MAX_UMBRA, MAX_UMBRA_TO_GROUND = 0.35, 0.5
@@ -67,7 +70,8 @@ def shadows(
         range(len(masks)),
     )
     depth, possible = (np.stack(each, 1) for each in zip(*darkenings))
-    broad, tips = (where & _is_significant(one, compared) for one, where in zip(depth, possible))
+    share = _around(compared) + 1e-3
+    broad, tips = in_threads(lambda size: possible[size] & _is_significant(depth[size], share), range(2))
     found = np.stack(in_threads(lambda one: parts_at(*one), zip(broad, tips)))
     votes = np.where(found, np.float32(1), -seen.astype(np.float32))
     centres = [_centre(mask) for mask in masks]
@@ -107,7 +111,7 @@ def _umbra(frame: np.ndarray, mask: np.ndarray) -> np.ndarray:
     under[: lowest_quarter(mask)] = ground[: lowest_quarter(mask)] = False
     if not ground.any():
         return np.zeros_like(mask)
-    most = min(MAX_UMBRA * brightness[~mask].mean(), MAX_UMBRA_TO_GROUND * np.median(brightness[ground]))
+    most = min(MAX_UMBRA * brightness[~mask].mean(), MAX_UMBRA_TO_GROUND * median(brightness[ground]))
     return np.asarray(under & (brightness < most))
 
 
@@ -143,14 +147,19 @@ def _is_gain(frame: np.ndarray, background: np.ndarray, side: int) -> np.ndarray
 
 
 def _is_significant(depth: np.ndarray, compared: np.ndarray) -> np.ndarray:
-    """bool (T, H, W): depths, float32 (T, H, W), beyond those of chance; the negative ones tell how large these are."""
+    """bool (T, H, W): depths, float32 (T, H, W), beyond those of chance; the negative ones tell how large these are.
 
-    def around(values: np.ndarray) -> np.ndarray:
-        rows = np.stack(in_threads(lambda one: _average(one, AROUND).ravel(), values))
-        return cv2.blur(rows, (1, 2 * NEIGHBOURS + 1)).reshape(values.shape)
+    compared  the share of the pixels that are, by `_around`
+    """
+    variance = 2 * _around(np.square(np.minimum(depth, 0))) / compared
+    least = np.maximum(DEVIATIONS * np.sqrt(np.maximum(variance, 0)), -np.log(MAX_GAIN), dtype=np.float32)
+    return np.stack([one > cv2.resize(limit, one.shape[::-1]) for one, limit in zip(depth, least)])
 
-    variance = 2 * around(np.square(np.minimum(depth, 0))) / (around(compared.astype(np.float32)) + 1e-3)
-    return np.asarray((depth > -np.log(MAX_GAIN)) & (np.square(depth) > DEVIATIONS**2 * variance))
+
+def _around(values: np.ndarray) -> np.ndarray:
+    """float32 (T, h, w): the means of values (T, H, W) around each block, and over the neighbouring frames."""
+    blocks = np.stack([_average(block_means(one.astype(np.float32), BLOCK), AROUND) for one in values])
+    return np.asarray(cv2.blur(blocks.reshape(len(blocks), -1), (1, 2 * NEIGHBOURS + 1)).reshape(blocks.shape))
 
 
 def _carried(votes: np.ndarray, centres: list[tuple[float, float] | None], t: int) -> np.ndarray:

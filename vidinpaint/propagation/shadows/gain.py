@@ -1,9 +1,12 @@
 """`shadow_gain`: by how much a soft shadow darkens the ground, so that frames can be divided by it."""
 
+from functools import partial
+
 import numpy as np
 
 from vidinpaint.numerics.channels import channel_mean
 from vidinpaint.numerics.morphology import distance_outside
+from vidinpaint.numerics.threads import in_threads
 from vidinpaint.propagation.shadows.darkened import lowest_quarter
 from vidinpaint.propagation.shadows.ground_changes import ground_changes
 from vidinpaint.propagation.shadows.outline import outline_shadow
@@ -25,7 +28,8 @@ def shadow_gain(frames: np.ndarray, masks: np.ndarray, forward: np.ndarray, reac
     changes = ground_changes(frames, masks, forward, reach)
     if changes is None:
         return None
-    models = steady_shadow(changes, masks), outline_shadow(changes, masks, reach)
+    fits = partial(steady_shadow, changes, masks), partial(outline_shadow, changes, masks, reach)
+    models = in_threads(lambda fit: fit(), fits)
     best = min(models, key=lambda model: float(changes.cost(model.expected).sum()))
     if not (DARKEST < np.exp(best.darkest) < FAINTEST and changes.follow(best.expected)):
         return None

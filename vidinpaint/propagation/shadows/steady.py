@@ -8,6 +8,7 @@ Weiss 2001, Deriving intrinsic images from image sequences.
 import cv2
 import numpy as np
 
+from vidinpaint.numerics.cholesky import solve_symmetric
 from vidinpaint.numerics.kernels import kernel
 from vidinpaint.numerics.morphology import dilate, parts_at
 from vidinpaint.propagation.shadows.ground_changes import GroundChanges
@@ -65,9 +66,10 @@ def _solved(grid: _Grid, changes: GroundChanges) -> np.ndarray:
     logarithm = np.zeros((*grid.shape, 3))
     for number in range(ROUNDS):
         weights = changes.weights(grid.change(logarithm), leniency=1 if number else 3)  # at first, all is unexplained
-        matrix, sums = _prior(logarithm.mean(-1), doubt=0.01 if number else 0.1), np.zeros((logarithm.size // 3, 3))
+        matrix, sums = _prior(logarithm.mean(-1), doubt=0.01 if number else 0.1), np.zeros((3, logarithm.size // 3))
         _add_equations(grid.nodes, grid.shares, changes.change, weights, matrix, sums)
-        logarithm = cv2.solve(matrix, sums, flags=cv2.DECOMP_CHOLESKY)[1].reshape(logarithm.shape)
+        solve_symmetric(matrix, sums)
+        logarithm = sums.T.reshape(logarithm.shape).copy()
     return logarithm
 
 
@@ -92,7 +94,7 @@ def _add_equations(nodes, shares, change, weights, matrix, sums):  # type: ignor
         for i in range(8):
             weight = weights[point] * shares[point, i]
             for c in range(3):
-                sums[nodes[point, i], c] += weight * change[point, c]
+                sums[c, nodes[point, i]] += weight * change[point, c]
             for j in range(8):
                 matrix[nodes[point, i], nodes[point, j]] += weight * shares[point, j]
 

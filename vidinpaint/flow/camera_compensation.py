@@ -12,7 +12,7 @@ import numpy as np
 from vidinpaint.flow.consistency import forward_backward_error
 from vidinpaint.flow.interface import FlowMethod
 from vidinpaint.flow.unreliable_flow import NEAR
-from vidinpaint.numerics.channels import channel_mean
+from vidinpaint.numerics.channels import channel_mean, lengths
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.median import median
 from vidinpaint.numerics.morphology import dilate
@@ -20,6 +20,7 @@ from vidinpaint.numerics.resampling import warped
 from vidinpaint.numerics.threads import in_threads
 
 MAX_DISAGREEING = 0.15  # share of the known pixels on which the two directions may disagree
+MIN_FOLLOWING = 0.6  # share of them that move as the camera does, from which on its motion was not missed
 MIN_JUMP, MIN_JUMP_SHARE = 2.0, 0.5  # pixels per frame, and share of the camera's motion, that count as a jump
 MIN_MOTION = 1.0  # pixels per frame that the camera must move to be compensated
 MAX_COST_RATIO = 0.95  # largest ratio of the new flow's cost to the old one's at which the new flow is used
@@ -43,7 +44,8 @@ def compensate_camera(
     disagreeing = 1 - agreed.sum((1, 2)) / np.maximum(known[:-1].sum((1, 2)), 1)
     own, camera = _camera(forward[:, ::GRID, ::GRID], agreed)
     jump = np.abs(own - camera).max(1) > np.maximum(MIN_JUMP, MIN_JUMP_SHARE * np.abs(camera).max(1))
-    doubtful = ((disagreeing > MAX_DISAGREEING) | jump) & known[:-1].any((1, 2))
+    missed = _share_following(forward[:, ::GRID, ::GRID], known[:-1], camera) < MIN_FOLLOWING
+    doubtful = ((disagreeing > MAX_DISAGREEING) & missed | jump) & known[:-1].any((1, 2))
     pairs = np.flatnonzero(doubtful & (np.abs(camera).max(1) > MIN_MOTION))
     if not len(pairs):
         return
@@ -61,6 +63,13 @@ def compensate_camera(
         two = frames[pair], push_pull(frames[pair + 1], ~masks[pair + 1]), known[pair]
         if _cost(*two, ahead[k], agreed_now[k]) < MAX_COST_RATIO * _cost(*two, forward[pair], agreed[pair]):
             forward[pair], backward[pair] = ahead[k], behind[k]
+
+
+def _share_following(flow: np.ndarray, known: np.ndarray, camera: np.ndarray) -> np.ndarray:
+    """float64 (P,): the share of the known samples of flow (P, h, w, 2) that move about as the camera (P, 2) does."""
+    most = np.maximum(MIN_JUMP, MIN_JUMP_SHARE * np.abs(camera).max(1))
+    following = lengths(flow - camera[:, None, None].astype(np.float32)) < most[:, None, None]
+    return np.asarray((following & known).sum((1, 2)) / np.maximum(known.sum((1, 2)), 1))
 
 
 def _cost(first: np.ndarray, second: np.ndarray, known: np.ndarray, flow: np.ndarray, agreed: np.ndarray) -> float:

@@ -6,7 +6,7 @@ import pytest
 import vidinpaint
 from tests.scenes import box_masks, pan
 from vidinpaint.numerics.morphology import dilate
-from vidinpaint.propagation.shadows.darkened import shadows
+from vidinpaint.propagation.shadows.darkened import shadows, thinnest_shadows
 
 T, H, W = 12, 120, 160
 GROUND = pan(T, H, W, 0.0) * np.float32(0.8) + np.float32(0.2)
@@ -167,3 +167,12 @@ def test_grow_auto_takes_the_shadow_of_what_moves_and_a_number_does_not() -> Non
     auto, number = (vidinpaint.inpaint(frames, masks, grow=grow) for grow in ("auto", 3))
     assert np.array_equal(number[shadow], frames[shadow])
     assert np.abs(auto[shadow].astype(int) - truth[shadow]).mean() < 5
+
+
+def test_near_frames_with_a_shadow_the_underside_of_the_mask_goes_too() -> None:
+    found = NOTHING.copy()
+    found[0] = SHADOW[0]
+    thinnest = thinnest_shadows(MASKS, found)
+    assert thinnest[:7, 59:61, 60:90].all()
+    assert np.count_nonzero(thinnest & ~MASKS) == 7 * 30
+    assert not thinnest_shadows(MASKS, NOTHING).any()

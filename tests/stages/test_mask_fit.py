@@ -41,3 +41,13 @@ def test_a_generous_mask_is_kept(clip: np.ndarray) -> None:
 
 def test_a_mask_is_taken_as_it_is_if_asked_for(clip: np.ndarray) -> None:
     assert not changed(clip, discs(16), grow=0).any()
+
+
+@pytest.mark.parametrize(("moves", "wider"), [(True, True), (False, False)])
+def test_in_large_frames_a_mask_that_moves_is_widened_more(clip: np.ndarray, moves: bool, wider: bool) -> None:
+    frames = [0, 1, 2] if moves else [0, 0, 0]
+    masks, around = discs(16)[frames], ((0, 0), (280, 280), (260, 260))
+    large = np.pad(clip[frames], (*around, (0, 0)), "edge")
+    in_small = changed(clip[frames], masks, settings=["shadows.when=never"]).sum()
+    in_large = changed(large, np.pad(masks, around), settings=["shadows.when=never"]).sum()
+    assert (in_large > 1.5 * in_small > 0) == wider

@@ -29,6 +29,9 @@ from vidinpaint.video.readers import Reader
 
 MEASURED = 8  # frames of the clip
 MORE = 2  # pixels beyond the measured fringe: masks are not equally tight everywhere
+MORE_MOVING, MOST = 0.012, 8
+"""The same around what moves, as a share of the frame's shorter side, and in pixels at most: its edge is blurred. That
+of a car in 480 lines showed up to 5 pixels beyond the fringe."""
 TRACK = "track"  # the mask source whose masks follow an object, and are wide enough
 
 
@@ -63,7 +66,7 @@ class MeasureFit(Settings):
         if self.on:
             drawn = _completed(reader, timeline, given_masks, replace(fit, missing=()))  # those made up are wider
             fringe = _fringe(reader, timeline, drawn)
-            fit = replace(fit, follows=fringe > 0, rim=fringe + MORE if fringe else 0)
+            fit = replace(fit, follows=fringe > 0, rim=fringe + _more(reader, given_masks) if fringe else 0)
         if self.tracked and _move(given_masks):
             fit = replace(fit, follows=True)
         return fit
@@ -103,6 +106,12 @@ def _move(masks: Masks) -> bool:
     """Whether the masks follow an object in most of some pairs of frames."""
     pairs = [masks.read(frame, frame + 2) for frame in _chosen(masks, range(len(masks) - 1))]
     return 2 * sum(map(follows_object, pairs)) > len(pairs)
+
+
+def _more(reader: Reader, masks: Masks) -> int:
+    """Pixels by which masks are widened beyond their fringe."""
+    blurred = min(int(MORE_MOVING * min(reader.info.width, reader.info.height)), MOST)
+    return blurred if blurred > MORE and _move(masks) else MORE
 
 
 def _fringe(reader: Reader, timeline: Timeline, masks: Masks) -> int:

@@ -32,6 +32,7 @@ CONTACT, UNDER = 5, 12  # pixels beside and below an object in which all that is
 MAX_UMBRA, MAX_UMBRA_TO_GROUND = 0.35, 0.5
 """Brightness of the dark under an object, relative to the mean of the frame, and to the ground farther away."""
 GAP = np.ones((9, 9), np.uint8)  # what fits into it between an object and its shadow is too dark to show any ground
+THINNEST = 1  # pixels; what is seen of a shadow must be thicker to be found
 PENUMBRA = 3  # pixels around a shadow that are still a little darker
 NEIGHBOURS = 6  # frames before and after that decide where a frame cannot be compared
 
@@ -86,14 +87,27 @@ def shadows(
     return np.stack(in_threads(shadow, range(len(masks))))
 
 
+def thinnest_shadows(masks: np.ndarray, found: np.ndarray) -> np.ndarray:
+    """bool (T, H, W): the underside of masks in frames near those in which a shadow was `found`; both bool (T, H, W).
+
+    Where a mask hides most of a shadow, the rest is too thin to be found, and would blink as a dark line.
+    """
+    thinnest, has_one = np.zeros_like(masks), np.asarray(found.any((1, 2)))
+    for t in np.flatnonzero(masks.any((1, 2))):
+        if has_one[max(0, t - NEIGHBOURS) : t + NEIGHBOURS + 1].any():
+            lowest = slice(lowest_quarter(masks[t]), None)
+            thinnest[t, lowest] = _below(masks[t], THINNEST)[lowest]
+    return thinnest
+
+
 def _in_contact(mask: np.ndarray) -> np.ndarray:
     """bool (H, W): where an object touches the ground, and hides it from the light altogether."""
     return np.asarray(_below(mask) | dilate(mask, CONTACT))
 
 
-def _below(mask: np.ndarray) -> np.ndarray:
+def _below(mask: np.ndarray, pixels: int = UNDER) -> np.ndarray:
     """bool (H, W): the mask, and what lies right under it."""
-    return np.asarray(cv2.dilate(mask.astype(np.uint8), np.ones((UNDER + 1, 1), np.uint8), anchor=(0, UNDER)) > 0)
+    return np.asarray(cv2.dilate(mask.astype(np.uint8), np.ones((pixels + 1, 1), np.uint8), anchor=(0, pixels)) > 0)
 
 
 def lowest_quarter(mask: np.ndarray) -> int:

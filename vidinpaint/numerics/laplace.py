@@ -68,7 +68,7 @@ def _cascade(values: np.ndarray, unknown: np.ndarray, sweeps: tuple[int, ...]) -
         _enlarge_into(fields[level], hidden[level], fields[level + 1])
         if level < len(sweeps):
             y, x = np.divmod(np.flatnonzero(hidden[level]), hidden[level].shape[1])
-            _relax(fields[level], y, x, sweeps[level])
+            _relax(fields[level], fields[level].reshape(-1), y, x, sweeps[level])
     return fields[0]
 
 
@@ -94,8 +94,8 @@ def _halve(values, unknown, half, hidden):  # type: ignore[no-untyped-def]
     for j in range(half.shape[0]):
         for i in range(half.shape[1]):
             count = 0
-            for y in range(2 * j, min(2 * j + 2, H)):
-                for x in range(2 * i, min(2 * i + 2, W)):
+            for y in range(np.uint64(2 * j), np.uint64(min(2 * j + 2, H))):
+                for x in range(np.uint64(2 * i), np.uint64(min(2 * i + 2, W))):
                     if not unknown[y, x]:
                         count += 1
                         for c in range(C):
@@ -112,12 +112,10 @@ def _enlarge_into(field, hidden, half):  # type: ignore[no-untyped-def]
     last_row, last_column = half.shape[0] - 1, half.shape[1] - 1
     near, far = np.float32(0.75), np.float32(0.25)
     for y in range(H):
-        j = y // 2
-        other_j = min(max(j + (1 if y % 2 else -1), 0), last_row)
+        j, other_j = np.uint64(y // 2), np.uint64(min(max(y // 2 + (1 if y % 2 else -1), 0), last_row))
         for x in range(W):
             if hidden[y, x]:
-                i = x // 2
-                other_i = min(max(i + (1 if x % 2 else -1), 0), last_column)
+                i, other_i = np.uint64(x // 2), np.uint64(min(max(x // 2 + (1 if x % 2 else -1), 0), last_column))
                 for c in range(C):
                     upper = near * half[j, i, c] + far * half[j, other_i, c]
                     lower = near * half[other_j, i, c] + far * half[other_j, other_i, c]
@@ -125,19 +123,20 @@ def _enlarge_into(field, hidden, half):  # type: ignore[no-untyped-def]
 
 
 @kernel
-def _relax(field, ys, xs, sweeps):  # type: ignore[no-untyped-def]
-    """Relax the pixels at ys, xs, in alternating order."""
+def _relax(field, flat, ys, xs, sweeps):  # type: ignore[no-untyped-def]
+    """Relax the pixels at ys, xs, in alternating order; flat: a view of the field with one axis."""
     H, W, C = field.shape
     count = len(ys)
-    quarter = np.float32(0.25)
+    quarter, across, down = np.float32(0.25), np.uint64(C), np.uint64(W * C)
     for sweep in range(sweeps):
         for entry in range(count):
             k = entry if sweep % 2 == 0 else count - 1 - entry
             y, x = ys[k], xs[k]
             if 0 < y < H - 1 and 0 < x < W - 1:
-                for c in range(C):
-                    total = field[y - 1, x, c] + field[y + 1, x, c] + field[y, x - 1, c] + field[y, x + 1, c]
-                    field[y, x, c] += OMEGA * (quarter * total - field[y, x, c])
+                first = np.uint64((y * W + x) * C)
+                for at in range(first, first + across):
+                    total = flat[at - down] + flat[at + down] + flat[at - across] + flat[at + across]
+                    flat[at] += OMEGA * (quarter * total - flat[at])
                 continue
             for c in range(C):
                 total, neighbours = np.float32(0), np.float32(0)

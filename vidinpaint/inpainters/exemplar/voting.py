@@ -15,7 +15,7 @@ import numpy as np
 
 from vidinpaint.inpainters.exemplar.matching import CHANNELS, Search
 from vidinpaint.numerics.channels import channel_max
-from vidinpaint.numerics.kernels import kernel, run_in_ranges
+from vidinpaint.numerics.kernels import inner, kernel, run_in_ranges
 
 DECAY = 0.8  # factor of the weight of a vote per pixel of depth of the centre of the patch
 SCREEN = 0.01  # weight of a voted colour relative to a voted difference, which keeps colours from drifting
@@ -24,6 +24,7 @@ MIN_WEIGHT = np.float32(1e-30)  # of a match and of a sum of weights: smaller nu
 OMEGA = 1.6  # of successive over-relaxation
 EDGE = 0.01  # voted difference across which two pixels are tied with a quarter of the strength
 TIED_SCREEN = 0.005  # as SCREEN, times the weaker tie of a pixel
+NONE, ONE = (np.float32(0),) * CHANNELS, np.uint64(1)
 DETAIL_SCREEN, DETAIL_SWEEPS, DETAIL_OMEGA = 0.3, 4, 1.2  # reach a pixel or two
 
 
@@ -99,28 +100,36 @@ def _vote(start, stop, image, votes, ys, xs, search, matches, weights):  # type:
     for k in range(start, stop):
         y, x = np.int64(ys[k]), np.int64(xs[k])
         total, total_across, total_down = np.float32(0), np.float32(0), np.float32(0)
+        mean = mean_across = mean_down = NONE
         for j in range(max(0, y - radius), min(height, y + radius + 1)):
             for i in range(max(0, x - radius), min(width, x + radius + 1)):
-                n = entry[j, i]
+                n = entry[np.uint64(j), np.uint64(i)]
                 if n < 0:
                     continue
-                v, u = matches[n, 0] + (y - j), matches[n, 1] + (x - i)
-                w = weights[n]
-                total += w
-                for c in range(CHANNELS):
-                    value[y, x, c] += w * image[v, u, c]
+                v, u = np.uint64(matches[n, 0] + (y - j)), np.uint64(matches[n, 1] + (x - i))
+                w, own = weights[n], _pixel(image, v, u)
+                total, mean = total + w, _added(mean, w, own, NONE)
                 if i > x - radius and x + 1 < width:  # the patch covers the next pixel too
-                    total_across += w
-                    for c in range(CHANNELS):
-                        across[y, x, c] += w * (image[v, u + 1, c] - image[v, u, c])
+                    total_across, mean_across = total_across + w, _added(mean_across, w, _pixel(image, v, u + ONE), own)
                 if j > y - radius and y + 1 < height:
-                    total_down += w
-                    for c in range(CHANNELS):
-                        down[y, x, c] += w * (image[v + 1, u, c] - image[v, u, c])
+                    total_down, mean_down = total_down + w, _added(mean_down, w, _pixel(image, v + ONE, u), own)
         for c in range(CHANNELS):
-            value[y, x, c] /= max(total, MIN_WEIGHT)
-            across[y, x, c] /= max(total_across, MIN_WEIGHT)
-            down[y, x, c] /= max(total_down, MIN_WEIGHT)
+            value[y, x, c] = mean[c] / max(total, MIN_WEIGHT)
+            across[y, x, c] = mean_across[c] / max(total_across, MIN_WEIGHT)
+            down[y, x, c] = mean_down[c] / max(total_down, MIN_WEIGHT)
+
+
+@inner
+def _pixel(image, y, x):  # type: ignore[no-untyped-def]
+    """Its four channels as a tuple, which stays in the processor's registers."""
+    return image[y, x, 0], image[y, x, 1], image[y, x, 2], image[y, x, 3]
+
+
+@inner
+def _added(sums, w, a, b):  # type: ignore[no-untyped-def]
+    """sums + w (a - b), of four channels."""
+    steps = a[0] - b[0], a[1] - b[1], a[2] - b[2], a[3] - b[3]
+    return sums[0] + w * steps[0], sums[1] + w * steps[1], sums[2] + w * steps[2], sums[3] + w * steps[3]
 
 
 @kernel
@@ -131,10 +140,11 @@ def _relax(image, votes, ties, ys, xs, sweeps, omega, screen):  # type: ignore[n
     for sweep in range(sweeps):
         for n in range(len(ys)):
             k = n if sweep % 2 == 0 else len(ys) - 1 - n
-            y, x = np.int64(ys[k]), np.int64(xs[k])
-            top, first, bottom, last = max(y - 1, 0), max(x - 1, 0), min(y + 1, height - 1), min(x + 1, width - 1)
+            y, x = np.uint64(ys[k]), np.uint64(xs[k])  # unsigned: no test for negative indices
+            top, bottom = y - np.uint64(y > 0), y + np.uint64(ys[k] < height - 1)
+            first, last = x - np.uint64(x > 0), x + np.uint64(xs[k] < width - 1)
             up, left = ties[top, x, 1] if y > 0 else none, ties[y, first, 0] if x > 0 else none
-            below, right = ties[y, x, 1] if y < height - 1 else none, ties[y, x, 0] if x < width - 1 else none
+            below, right = ties[y, x, 1] if bottom > y else none, ties[y, x, 0] if last > x else none
             held = screen * min(ties[y, x, 0], ties[y, x, 1])
             inverse = np.float32(1) / (held + up + left + below + right)
             for c in range(channels):

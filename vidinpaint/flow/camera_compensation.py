@@ -41,10 +41,13 @@ def compensate_camera(
         return
     known = ~dilate(masks, NEAR)[:, ::GRID, ::GRID]
     agreed = known[:-1] & (forward_backward_error(forward, backward, every=GRID) <= 1)
-    disagreeing = 1 - agreed.sum((1, 2)) / np.maximum(known[:-1].sum((1, 2)), 1)
-    own, camera = _camera(forward[:, ::GRID, ::GRID], agreed)
-    jump = np.abs(own - camera).max(1) > np.maximum(MIN_JUMP, MIN_JUMP_SHARE * np.abs(camera).max(1))
-    missed = _share_following(forward[:, ::GRID, ::GRID], known[:-1], camera) < MIN_FOLLOWING
+    disagreeing = 1 - _share(agreed, known[:-1])
+    samples = forward[:, ::GRID, ::GRID]
+    own, camera = _camera(samples, agreed)
+    most = np.maximum(MIN_JUMP, MIN_JUMP_SHARE * np.abs(camera).max(1))
+    jump = np.abs(own - camera).max(1) > most
+    following = lengths(samples - camera[:, None, None].astype(np.float32)) < most[:, None, None]
+    missed = _share(following, known[:-1]) < MIN_FOLLOWING
     doubtful = ((disagreeing > MAX_DISAGREEING) & missed | jump) & known[:-1].any((1, 2))
     pairs = np.flatnonzero(doubtful & (np.abs(camera).max(1) > MIN_MOTION))
     if not len(pairs):
@@ -65,11 +68,9 @@ def compensate_camera(
             forward[pair], backward[pair] = ahead[k], behind[k]
 
 
-def _share_following(flow: np.ndarray, known: np.ndarray, camera: np.ndarray) -> np.ndarray:
-    """float64 (P,): the share of the known samples of flow (P, h, w, 2) that move about as the camera (P, 2) does."""
-    most = np.maximum(MIN_JUMP, MIN_JUMP_SHARE * np.abs(camera).max(1))
-    following = lengths(flow - camera[:, None, None].astype(np.float32)) < most[:, None, None]
-    return np.asarray((following & known).sum((1, 2)) / np.maximum(known.sum((1, 2)), 1))
+def _share(chosen: np.ndarray, known: np.ndarray) -> np.ndarray:
+    """float64 (P,): the share of the known samples that are chosen; both bool (P, h, w)."""
+    return np.asarray((chosen & known).sum((1, 2)) / np.maximum(known.sum((1, 2)), 1))
 
 
 def _cost(first: np.ndarray, second: np.ndarray, known: np.ndarray, flow: np.ndarray, agreed: np.ndarray) -> float:

@@ -28,7 +28,8 @@ def local_difference(
 ) -> np.ndarray:
     """float32 (N,): mean colour difference of the two directions over 5 x 5 pixels; zero if no pixel has both.
 
-    index int32 (T, H, W): the entry of each pixel in `mask_pixels`, or -1.
+    index int32 (T, H, W): the entry of each pixel in `mask_pixels`, or -1. Of the five rows, those count whose
+    middle pixel is in the list.
     """
     rows, mean = np.empty((len(mask_pixels), 2), np.float32), np.empty(len(mask_pixels), np.float32)
     own = np.empty_like(rows)

@@ -10,11 +10,12 @@ MASKS = box_masks(1, 60, 80, (20, 15, 40, 30))
 FRAMES = 0.3 + 0.4 * texture(60, 80)[None]
 
 
-def test_a_faint_step_is_closed() -> None:
-    pixels = FRAMES - np.float32(0.04)
+@pytest.mark.parametrize("step", [-0.04, 0.04, 0.2], ids=["darker", "brighter", "smoke"])
+def test_a_faint_step_is_closed(step: float) -> None:
+    pixels = FRAMES - np.float32(step)
     meet_surroundings(pixels, np.where(MASKS[..., None], np.float32(np.nan), FRAMES), MASKS)
-    assert np.abs(pixels - FRAMES)[0, 15, 20:60].max() < 0.005
-    assert np.array_equal(pixels[~MASKS], FRAMES[~MASKS] - np.float32(0.04))
+    assert np.abs(pixels - FRAMES)[0, 15, 20:60].max() < abs(step) / 8
+    assert np.array_equal(pixels[~MASKS], FRAMES[~MASKS] - np.float32(step))
 
 
 @pytest.mark.parametrize("darkened", [0.0, 0.2])

@@ -7,7 +7,7 @@ are known there, so their difference is the step itself, and no edge of the scen
 
 import numpy as np
 
-from vidinpaint.numerics.channels import channel_max, per_channel
+from vidinpaint.numerics.channels import channel_max, channel_min, per_channel
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.local_mean import local_mean
 from vidinpaint.numerics.morphology import bounding_box, dilate, distance_outside
@@ -15,6 +15,7 @@ from vidinpaint.numerics.threads import in_threads
 
 BORDER = 2  # pixels beside a mask that are compared
 MAX_STEP = 20 / 255  # a larger difference is that of a shadow or a thing, which must not spread
+MAX_HAZE = 80 / 255  # the same where all colours are brighter: smoke, dust and spray have no edge of their own
 SIGMA = 1.4  # pixels that are averaged, so that grain does not spread either
 REACH = 12.0  # pixels over which the correction falls by a factor of e
 
@@ -38,6 +39,7 @@ def meet_surroundings(pixels: np.ndarray, frames: np.ndarray, masks: np.ndarray)
 def _correction(step: np.ndarray, mask: np.ndarray) -> np.ndarray:
     """float32 (H, W, 3), 0 outside the mask; step float32 (H, W, 3) counts only beside it."""
     border = dilate(mask, BORDER, "square") & ~mask
-    faint = np.where((border & (channel_max(np.abs(step)) < MAX_STEP))[..., None], step, np.float32(0))
+    most = np.where(channel_min(step) > 0, MAX_HAZE, MAX_STEP)
+    faint = np.where((border & (channel_max(np.abs(step)) < most))[..., None], step, np.float32(0))
     mean = local_mean(faint, border, SIGMA)
     return np.asarray(push_pull(mean, border) * per_channel(mask * np.exp((1 - distance_outside(mask)) / REACH)))

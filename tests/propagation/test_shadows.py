@@ -6,7 +6,8 @@ import pytest
 import vidinpaint
 from tests.scenes import box_masks, pan
 from vidinpaint.numerics.morphology import dilate
-from vidinpaint.propagation.shadows.darkened import shadows, thinnest_shadows
+from vidinpaint.propagation.shadows.darkened import lying_under, shadows, thinnest_shadows
+from vidinpaint.propagation.shadows.same_colour import of_same_colour
 
 T, H, W = 12, 120, 160
 GROUND = pan(T, H, W, 0.0) * np.float32(0.8) + np.float32(0.2)
@@ -176,3 +177,26 @@ def test_near_frames_with_a_shadow_the_underside_of_the_mask_goes_too() -> None:
     assert thinnest[:7, 59:61, 60:90].all()
     assert np.count_nonzero(thinnest & ~MASKS) == 7 * 30
     assert not thinnest_shadows(MASKS, NOTHING).any()
+
+
+def test_what_seems_to_pass_by_under_the_object_is_told_from_who_walks_beside_it() -> None:
+    ramp, walker, far = (box_masks(1, H, W, box)[0] for box in ((70, 60, 40, 20), (40, 30, 25, 34), (70, 90, 40, 20)))
+    assert np.array_equal(lying_under(ramp | walker | far, MASKS[0]), ramp)
+
+
+def test_a_shadow_that_was_found_in_part_is_completed_by_its_colour() -> None:
+    sand = np.float32(0.7) + np.float32(0.05) * GROUND
+    wall, grass = box_masks(T, H, W, (30, 0, 30, 58)), box_masks(T, H, W, (25, 63, 25, 8))
+    frames = np.where((SHADOW | wall)[..., None], np.float32(0.5) * sand, sand)
+    frames[grass] = 0.2, 0.6, 0.2
+    part = SHADOW & np.roll(MASKS, 10, 1)
+    found = of_same_colour(frames, sand, MASKS, part)
+    assert found[SHADOW].all()
+    assert not found[:, :, :40].any()
+    assert not found[:, :40].any()
+
+
+def test_on_rough_ground_colour_tells_nothing() -> None:
+    gravel = np.random.default_rng(0).uniform(0.1, 0.9, (T, H, W, 1)).astype(np.float32).repeat(3, 3)
+    frames = np.where(SHADOW[..., None], np.float32(0.5) * gravel, gravel)
+    assert not of_same_colour(frames, gravel, MASKS, SHADOW).any()

@@ -20,9 +20,10 @@ from vidinpaint.numerics.threads import in_threads, one_opencv_thread
 from vidinpaint.propagation.exposure import Levels
 from vidinpaint.propagation.propagate import STRICT, propagate_once
 from vidinpaint.propagation.resting import propagate_at_rest
-from vidinpaint.propagation.shadows.darkened import shadows, thinnest_shadows
+from vidinpaint.propagation.shadows.darkened import lying_under, shadows, thinnest_shadows
 from vidinpaint.propagation.shadows.gain import shadow_gain
 from vidinpaint.propagation.shadows.lifting import lifted_share
+from vidinpaint.propagation.shadows.same_colour import of_same_colour
 from vidinpaint.propagation.things_beside import ThingsBeside, apart
 from vidinpaint.stages.exposure import MatchExposure, exposure_of
 from vidinpaint.video.pixels.colour import downscaled_rgb, rgb_from_planes
@@ -156,6 +157,7 @@ def _found(
     around = flow_around(FLOW, frames, masks)
     passing = passing_by(around, masks)
     others = apart(passing, masks)  # the rest is the object's own shadow
+    others &= ~np.stack(in_threads(lambda one: lying_under(*one), zip(others, masks)))
     for number in range(ROUNDS):
         joined = masks | found
         near = dilate(joined, reach)
@@ -172,6 +174,7 @@ def _found(
         things = ThingsBeside(frames, pixels, joined, seen)
         if has_shadow and gain is None:
             dark = shadows(frames, pixels, masks, seen, things.others(), found) & ~others
+            dark |= of_same_colour(frames, pixels, masks, dark & seen)
             found |= dark & _lower_parts(joined) if ground_only else dark
         if tracked:
             found |= things.missed_parts() & ~passing & ~others

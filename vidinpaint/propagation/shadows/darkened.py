@@ -100,6 +100,19 @@ def thinnest_shadows(masks: np.ndarray, found: np.ndarray) -> np.ndarray:
     return thinnest
 
 
+def lying_under(things: np.ndarray, mask: np.ndarray) -> np.ndarray:
+    """Those of some things that touch the underside of a mask, and stay below its middle; all bool (H, W).
+
+    Ground that is nearer than the rest, such as a ramp, seems to pass by: with the object's shadow on it.
+    """
+    box = bounding_box(mask)
+    if not (box and things.any()):
+        return np.zeros_like(mask)
+    rows = np.arange(len(mask))[:, None]
+    underside = _below(mask, CONTACT) & ~mask & (rows >= lowest_quarter(mask))
+    return things & parts_at(things & underside, things) & ~parts_at(things & (rows < box.y + box.height // 2), things)
+
+
 def _in_contact(mask: np.ndarray) -> np.ndarray:
     """bool (H, W): where an object touches the ground, and hides it from the light altogether."""
     return np.asarray(_below(mask) | dilate(mask, CONTACT))

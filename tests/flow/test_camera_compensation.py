@@ -70,5 +70,8 @@ def test_good_flow_and_still_cameras_are_left_alone() -> None:
             raise AssertionError("nothing failed")
 
     compensate_camera(Never(), FRAMES, MASKS, *truth(7))
+    forward, backward = truth(7)
+    backward[:, ::4] = 0  # as grain does on plain ground
+    compensate_camera(Never(), FRAMES, MASKS, forward, backward)
     still = np.zeros((7, 60, 90, 2), np.float32)
     compensate_camera(Never(), FRAMES, MASKS, still, still + np.float32(3))

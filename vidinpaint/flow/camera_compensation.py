@@ -2,7 +2,7 @@
 
 A pyramid must find the camera's motion first, on its coarsest level. On a small crop that is mostly mask, or under
 grain, it can miss it, and finer levels cannot correct that; on a repeating pattern it can find another motion, the same
-in both directions. So where the two directions disagree on many known pixels, or the camera seems to jump, the second
+in both directions. So where the two directions disagree beside the masks, or the camera seems to jump, the second
 frame is shifted by the camera motion of the neighbouring pairs, in whole pixels (which does not blur), and the
 remaining motion is estimated. The flow with the lower cost is used.
 """
@@ -12,15 +12,15 @@ import numpy as np
 from vidinpaint.flow.consistency import forward_backward_error
 from vidinpaint.flow.interface import FlowMethod
 from vidinpaint.flow.unreliable_flow import NEAR
-from vidinpaint.numerics.channels import channel_mean, lengths
+from vidinpaint.numerics.channels import channel_mean
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.median import median
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.resampling import warped
 from vidinpaint.numerics.threads import in_threads
 
-MAX_DISAGREEING = 0.15  # share of the known pixels on which the two directions may disagree
-MIN_FOLLOWING = 0.6  # share of them that move as the camera does, from which on its motion was not missed
+MAX_DISAGREEING = 0.4  # share of the known pixels around the masks on which the two directions may disagree
+AROUND = 24  # pixels from the masks
 MIN_JUMP, MIN_JUMP_SHARE = 2.0, 0.5  # pixels per frame, and share of the camera's motion, that count as a jump
 MIN_MOTION = 1.0  # pixels per frame that the camera must move to be compensated
 MAX_COST_RATIO = 0.95  # largest ratio of the new flow's cost to the old one's at which the new flow is used
@@ -41,14 +41,10 @@ def compensate_camera(
         return
     known = ~dilate(masks, NEAR)[:, ::GRID, ::GRID]
     agreed = known[:-1] & (forward_backward_error(forward, backward, every=GRID) <= 1)
-    disagreeing = 1 - _share(agreed, known[:-1])
-    samples = forward[:, ::GRID, ::GRID]
-    own, camera = _camera(samples, agreed)
-    most = np.maximum(MIN_JUMP, MIN_JUMP_SHARE * np.abs(camera).max(1))
-    jump = np.abs(own - camera).max(1) > most
-    following = lengths(samples - camera[:, None, None].astype(np.float32)) < most[:, None, None]
-    missed = _share(following, known[:-1]) < MIN_FOLLOWING
-    doubtful = ((disagreeing > MAX_DISAGREEING) & missed | jump) & known[:-1].any((1, 2))
+    disagreeing = _share(~agreed, known[:-1] & dilate(masks[:-1], AROUND)[:, ::GRID, ::GRID])
+    own, camera = _camera(forward[:, ::GRID, ::GRID], agreed)
+    jump = np.abs(own - camera).max(1) > np.maximum(MIN_JUMP, MIN_JUMP_SHARE * np.abs(camera).max(1))
+    doubtful = ((disagreeing > MAX_DISAGREEING) | jump) & known[:-1].any((1, 2))
     pairs = np.flatnonzero(doubtful & (np.abs(camera).max(1) > MIN_MOTION))
     if not len(pairs):
         return

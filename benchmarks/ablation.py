@@ -1,9 +1,10 @@
 """What each step of the object removal contributes: the whole pipeline, and the pipeline without one of its steps.
 
-    python benchmarks/ablation.py [--shared ../shared] [--clips tennis,reef] [--masks moving,blob] [--frames 24]
+    python benchmarks/ablation.py [--shared ../shared] [--clips tennis,reef]
 
-For every case: PSNR in dB and deep feature distance over the masks. Writes benchmarks/results/ablation.json after every
-case and prints a Markdown table of the means, and of how many cases each step makes better or worse.
+Every step is measured with the kind of mask that it is for: one that moves, a blob or a logo that stay, or that of a
+real object over the clip (`objects.py`). For every case: PSNR in dB and deep feature distance over what was covered.
+Writes benchmarks/results/ablation.json after every case and prints a Markdown table of what each step gains.
 """
 
 import argparse
@@ -16,6 +17,7 @@ from unittest.mock import patch
 
 import numpy as np
 from cases import clip_paths, load_clip, masks_of, shared_folder
+from objects import EVERY, FRAMES, OBJECTS, Scene, scene
 from tqdm import tqdm
 
 import vidinpaint
@@ -35,70 +37,98 @@ class Step(NamedTuple):
     instead: Callable[..., Any] = lambda *_, **__: None
 
 
-STEPS: dict[str, Step] = {
-    "nothing": Step(),
-    "flow that leaves out the masks (OpenCV's DIS instead)": Step(("flow.method=dis",)),
-    "flow at full size around small masks": Step(("flow.masked_dis.full_size=0",)),
-    "places at rest": Step(function="vidinpaint.stages.resting.propagate_at_rest"),
-    "choice between two motions under the mask": Step(
-        function="vidinpaint.stages.flow.follows_background", instead=lambda *_: False
-    ),
-    "a second pass where flow is inconsistent": Step(("flow.passes=1",)),
-    "closing seams between sources": Step(  # colours are held so firmly that nothing bends them
-        function="vidinpaint.propagation.seams._screening", instead=lambda _, values: np.full_like(values, 1e6)
-    ),
-    "reference frames": Step(("reference_frames.count=1",)),
-    "patches (smooth synthesis instead)": Step(("inpaint.method=harmonic", "reference_frames.method=harmonic")),
-    "lines that lead the patches": Step(("inpaint.patchmatch.lines=false", "reference_frames.patchmatch.lines=false")),
-    "edges that take up the errors of patches": Step(
-        function="vidinpaint.inpainters.exemplar.patchmatch.relax_up_to_edges", instead=relax
-    ),
-    "periodic patterns": Step(("inpaint.patchmatch.repeats=false", "reference_frames.patchmatch.repeats=false")),
-    "curation": Step(("inpaint.curation=false", "reference_frames.curation=false")),
-    "reducing flicker": Step(("flicker.on=false",)),
-    "the fringe around the mask": Step(("crop_mask.fringe=false",)),
-    "exposure": Step(("exposure.on=false",)),
-    "grain": Step(("finish.grain=0",)),
+WHOLE = "nothing"
+STEPS: dict[str, dict[str, Step]] = {
+    "moving": {
+        "flow that leaves out the masks (OpenCV's DIS instead)": Step(("flow.method=dis",)),
+        "flow at full size around small masks": Step(("flow.masked_dis.full_size=0",)),
+        "a second pass where flow is inconsistent": Step(("flow.passes=1",)),
+        "places at rest": Step(function="vidinpaint.stages.resting.propagate_at_rest"),
+        "closing seams between sources": Step(  # colours are held so firmly that nothing bends them
+            function="vidinpaint.propagation.seams._screening", instead=lambda _, values: np.full_like(values, 1e6)
+        ),
+        "reducing flicker": Step(("flicker.on=false",)),
+        "exposure": Step(("exposure.on=false",)),
+    },
+    "blob": {
+        "patches (smooth synthesis instead)": Step(("inpaint.method=harmonic", "reference_frames.method=harmonic")),
+        "lines that lead the patches": Step(
+            ("inpaint.patchmatch.lines=false", "reference_frames.patchmatch.lines=false")
+        ),
+        "edges that take up the errors of patches": Step(
+            function="vidinpaint.inpainters.exemplar.patchmatch.relax_up_to_edges", instead=relax
+        ),
+        "periodic patterns": Step(("inpaint.patchmatch.repeats=false", "reference_frames.patchmatch.repeats=false")),
+        "curation": Step(("inpaint.curation=false", "reference_frames.curation=false")),
+        "reference frames": Step(("reference_frames.count=1",)),
+    },
+    "logo": {
+        "camera compensation": Step(function="vidinpaint.flow.estimate.compensate_camera"),
+        "weighing thin parts against what is beside them": Step(
+            function="vidinpaint.stages.thin_parts.weigh_thin_parts", instead=lambda _, masks, *__: np.ones(masks.shape)
+        ),
+        "grain": Step(("finish.grain=0",)),
+    },
+    "object": {
+        "widening tight masks, and all that depends on their outline": Step(("mask_fit.on=false",)),
+        "shadows": Step(("shadows.when=never",)),
+        "stains beside the mask": Step(
+            function="vidinpaint.stages.propagate.stained", instead=lambda _, masks, __: np.zeros_like(masks)
+        ),
+        "meeting the surroundings": Step(function="vidinpaint.stages.replaced_surroundings.meet_surroundings"),
+        "things behind the object": Step(
+            function="vidinpaint.stages.things_behind.show_things_behind",
+            instead=lambda *given: np.zeros(given[3].shape[:3], bool),
+        ),
+    },
 }
-EVERY = 3  # frames from one that is measured to the next
+"""By the kind of mask."""
 MIN_CHANGE = 0.1  # dB; smaller ones count as none
 
 
-def measure(step: Step, frames: np.ndarray, masks: np.ndarray) -> tuple[float, float]:
-    """PSNR in dB and deep feature distance over the masks, without a step."""
+def measure(step: Step, truth: np.ndarray, case: Scene) -> tuple[float, float]:
+    """PSNR in dB and deep feature distance over what is covered, without a step."""
     with ExitStack() as stack:
         if step.function:
             stack.enter_context(patch(step.function, step.instead))
-        result = vidinpaint.inpaint(frames, masks, settings=["check.retries=false", *step.settings])
-    metrics = evaluate(result[::EVERY], frames[::EVERY], masks[::EVERY], [DeepFeatureDistance()])
+        result = vidinpaint.inpaint(case.given, case.masks, settings=["check.retries=false", *step.settings])
+    metrics = evaluate(result[::EVERY], truth[::EVERY], case.covered[::EVERY], [DeepFeatureDistance()])
     return round(metrics.psnr_masked or 0.0, 2), round(metrics.deep_feature_distance or 0.0, 4)
 
 
 def table(rows: list[dict[str, Any]]) -> str:
-    lines = ["| without | PSNR, dB | feature distance | better with it | worse with it |", "|---|---|---|---|---|"]
-    for name in STEPS:
-        values = np.array([row[name] for row in rows])
-        gain = np.array([row["nothing"][0] for row in rows]) - values[:, 0]
-        better, worse = int((gain > MIN_CHANGE).sum()), int((gain < -MIN_CHANGE).sum())
-        lines.append(f"| {name} | {values[:, 0].mean():.2f} | {values[:, 1].mean():.3f} | {better} | {worse} |")
+    lines = ["| step | masks | PSNR, dB | feature distance, % | better with it | worse with it |", "|---" * 6 + "|"]
+    for kind, steps in STEPS.items():
+        whole = np.array([row[WHOLE] for row in rows if row["masks"] == kind])
+        for name in steps:
+            without = np.array([row[name] for row in rows if row["masks"] == kind])
+            gain, distance = (whole - without)[:, 0], 100 * (whole[:, 1].mean() / without[:, 1].mean() - 1)
+            better, worse = int((gain > MIN_CHANGE).sum()), int((gain < -MIN_CHANGE).sum())
+            lines.append(f"| {name} | {kind} | {gain.mean():+.2f} | {distance:+.1f} | {better} | {worse} |")
     return "\n".join(lines)
+
+
+def case_of(kind: str, truth: np.ndarray, shared: Path, number: int) -> Scene:
+    """Frames uint8 (T, H, W, 3) with a kind of mask; the number chooses the object, and odd ones have a shadow."""
+    if kind == "object":
+        return scene(truth, clip_paths(shared)[OBJECTS[number % len(OBJECTS)]], number)
+    masks = masks_of(kind, shared / "data" / "clips", len(truth))
+    return Scene(truth, masks, masks)
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--shared", default="../shared")
     parser.add_argument("--clips", default=CLIPS)
-    parser.add_argument("--masks", default="moving,blob")
-    parser.add_argument("--frames", type=int, default=24)
     options = parser.parse_args()
     shared = shared_folder(options.shared)
     paths = clip_paths(shared)
     rows: list[dict[str, Any]] = []
-    for clip in tqdm(options.clips.split(","), unit="clip"):
-        frames = load_clip(paths[clip], options.frames)
-        for kind in options.masks.split(","):
-            masks = masks_of(kind, shared / "data" / "clips", len(frames))
-            found = {name: measure(step, frames, masks) for name, step in STEPS.items()}
+    for number, clip in enumerate(tqdm(options.clips.split(","), unit="clip")):
+        truth = load_clip(paths[clip], FRAMES)
+        for kind, steps in STEPS.items():
+            case = case_of(kind, truth, shared, number)
+            found = {name: measure(step, truth, case) for name, step in {WHOLE: Step(), **steps}.items()}
             rows.append({"clip": clip, "masks": kind, **found})
             (RESULTS / "ablation.json").write_text(json.dumps(rows, indent=1) + "\n")
     print(table(rows))

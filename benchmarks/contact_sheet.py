@@ -21,8 +21,8 @@ def contact_sheet(path: Path, results: Mapping[str, np.ndarray], masks: np.ndarr
         cuts = [frames[t, rows, columns] for t in times]
         scale = HEIGHT / cuts[0].shape[0]
         strip = np.hstack([cv2.resize(cut, None, fx=scale, fy=scale, interpolation=cv2.INTER_AREA) for cut in cuts])
-        for colour, thickness in (((0, 0, 0), 4), ((255, 255, 255), 1)):
-            cv2.putText(strip, name, (6, 20), cv2.FONT_HERSHEY_SIMPLEX, 0.6, colour, thickness, cv2.LINE_AA)
+        for colour, corner in (((0, 0, 0), (7, 21)), ((255, 255, 255), (6, 20))):
+            cv2.putText(strip, name, corner, cv2.FONT_HERSHEY_SIMPLEX, 0.6, colour, 1, cv2.LINE_AA)
         strips.append(strip)
     path.parent.mkdir(parents=True, exist_ok=True)
     cv2.imwrite(str(path), np.vstack(strips)[..., ::-1])

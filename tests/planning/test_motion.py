@@ -1,5 +1,6 @@
 """The rough speed of the camera."""
 
+import cv2
 import numpy as np
 import pytest
 
@@ -15,6 +16,13 @@ def grey(frame: np.ndarray) -> np.ndarray:
 def test_a_pan_is_measured(dx: float, dy: float) -> None:
     one, other = pan(2, 72, 128, dx, dy)
     assert shift(grey(one), grey(other)) == pytest.approx(np.hypot(dx, dy) / 72, abs=0.6 / 72)
+
+
+def test_a_swing_is_measured_on_the_blurred_ground_behind_what_it_follows() -> None:
+    ground = cv2.GaussianBlur(grey(texture(72, 160, 1)), (0, 0), 4)
+    one, other = (cv2.normalize(ground, None, 0, 255, cv2.NORM_MINMAX)[:, x : x + 128].copy() for x in (0, 32))
+    one[40:52, 60:68] = other[40:52, 60:68] = np.random.default_rng(0).integers(0, 255, (12, 8))
+    assert shift(one, other) == pytest.approx(32 / 72, abs=2 / 72)
 
 
 def test_nothing_in_common_is_no_motion() -> None:

@@ -216,3 +216,9 @@ def test_windows_are_longer_on_machines_with_more_memory(gigabytes: int, limit: 
 )
 def test_windows_are_shorter_only_where_little_memory_is_free(gigabytes: float, limit: float) -> None:
     assert affordable_memory(4000, round(gigabytes * 10**9)) == limit
+
+
+def test_a_crop_reaches_as_far_as_a_swinging_camera_moves_in_one_frame() -> None:
+    motion = np.full(10, 200 / HEIGHT, np.float32)
+    (window,) = make_windows([(0, 10)], _in_frames((0, 10)), WIDTH, HEIGHT, FRAME_BYTES, WindowSettings(), motion)
+    assert (window.crops[0].x, window.crops[0].width) == (MASK.x - 200, MASK.width + 400)

@@ -8,6 +8,9 @@ import cv2
 import numpy as np
 
 MIN_PEAK = 0.05  # of the correlation; below, the two pictures have no common shift
+COARSE = 4  # pixels that become one where a swing is looked for
+SLOW = 2  # coarse pixels up to which a shift is no swing
+MAX_SWING_COST, NOISE = 0.6, 4.0  # of that of a slow shift; grey levels squared
 
 
 def shift(before: np.ndarray, after: np.ndarray) -> float:
@@ -15,6 +18,10 @@ def shift(before: np.ndarray, after: np.ndarray) -> float:
     first, second = before.astype(np.float32), after.astype(np.float32)
     if min(first.shape) < 8:
         return 0.0
+    return max(_by_phases(first, second), _swing(first, second))
+
+
+def _by_phases(first: np.ndarray, second: np.ndarray) -> float:
     window = cv2.createHanningWindow(first.shape[::-1], cv2.CV_32F)
     (dx, dy), peak = cv2.phaseCorrelate(first, second, window)
     (zero_x, zero_y), _ = cv2.phaseCorrelate(first, first, window)  # for some sizes, not 0 in OpenCV
@@ -22,3 +29,17 @@ def shift(before: np.ndarray, after: np.ndarray) -> float:
         return 0.0
     length = float(np.hypot(dx - zero_x, dy - zero_y))
     return length / int(first.shape[0])
+
+
+def _swing(first: np.ndarray, second: np.ndarray) -> float:
+    """The same for a camera that swings round, else 0: phases then follow what is sharp, not the blurred ground."""
+    height, width = (side // COARSE for side in first.shape)
+    y, x = height // 5, width // 3
+    if min(y, x) < SLOW:
+        return 0.0
+    first, second = (cv2.resize(each, (width, height), interpolation=cv2.INTER_AREA) for each in (first, second))
+    middle = first[y:-y, x:-x]
+    costs = cv2.matchTemplate(second, middle, cv2.TM_SQDIFF) / middle.size + NOISE
+    least, _, (column, row), _ = cv2.minMaxLoc(costs)
+    slow = costs[y - SLOW : y + SLOW + 1, x - SLOW : x + SLOW + 1].min()
+    return float(np.hypot(column - x, row - y)) / height if least < MAX_SWING_COST * slow else 0.0

@@ -179,7 +179,8 @@ class _Planner:
         masks = map(self.masks.boxes, range(first, last))
         reach = self._reach(first, last)
         filled = max(map(self._filled, range(first, last)))
-        crops = find_crops(masks, self.width, self.height, self.settings.margin, reach, filled, self.picture)
+        margin = max(self.settings.margin, reach // REACH)  # or no two frames would show the same
+        crops = find_crops(masks, self.width, self.height, margin, reach, filled, self.picture)
         if not crops:
             return Window(0, shot, first, last, first, last)
         read_start = self._first_clear(first, max(start, first - context))

@@ -200,3 +200,22 @@ def test_on_rough_ground_colour_tells_nothing() -> None:
     gravel = np.random.default_rng(0).uniform(0.1, 0.9, (T, H, W, 1)).astype(np.float32).repeat(3, 3)
     frames = np.where(SHADOW[..., None], np.float32(0.5) * gravel, gravel)
     assert not of_same_colour(frames, gravel, MASKS, SHADOW).any()
+
+
+def test_a_shadow_that_hardly_leaves_its_place_on_plain_ground_goes_with_its_object() -> None:
+    sand = ((np.float32(0.7) + np.float32(0.05) * GROUND) * 255).astype(np.uint8)
+    masks, shadow = np.zeros((2, T, H, W), bool)
+    for t in range(T):
+        masks[t, 40:70, 30 + 2 * t : 80 + 2 * t] = shadow[t, 70:82, 30 + 2 * t : 90 + 2 * t] = True
+    frames = np.where(masks[..., None], 0, np.where(shadow[..., None], sand // 2, sand))
+    result = vidinpaint.inpaint(frames, masks, shadows=True)
+    assert np.abs(result[shadow].astype(int) - sand[shadow]).mean() < 5  # 66 by comparing frames alone
+
+
+def test_a_shadow_goes_although_the_ground_under_it_seems_to_pass_by(monkeypatch: pytest.MonkeyPatch) -> None:
+    frames, masks, truth = moving_object()
+    shadow = (frames != truth).any(-1) & ~masks
+    ramp = box_masks(T, H, W, (70, 70, 90, 30))
+    monkeypatch.setattr("vidinpaint.stages.shadows.passing_by", lambda _, hidden: ramp & ~hidden)
+    result = vidinpaint.inpaint(frames, masks, shadows=True)
+    assert np.abs(result[shadow].astype(int) - truth[shadow]).mean() < 10

@@ -6,7 +6,7 @@ import numpy as np
 import pytest
 
 from tests.scenes import box_masks, pan, psnr
-from vidinpaint.core.flow_pair import FlowPair
+from vidinpaint.core.flow_pair import NOT_FOLLOWED, FlowPair
 from vidinpaint.propagation.flicker import reduce_flicker
 
 T, H, W, SPEED = 9, 48, 64, 2
@@ -53,3 +53,12 @@ def test_grain_like_that_around_the_mask_stays() -> None:
 def test_a_frame_that_repeats_its_neighbour_stays() -> None:
     flow, frames = replace(motion(), static=np.arange(T - 1) == 4), with_flash()
     assert np.array_equal(reduced(frames, flow)[4:6], frames[4:6])
+
+
+@pytest.mark.parametrize("step", [1, 2])
+def test_nothing_is_spread_across_a_local_cut(step: int) -> None:
+    frames = np.where((MASKS & (np.arange(T) > 4)[:, None, None])[..., None], np.float32(0.5) * TRUTH, TRUTH)
+    flow = motion(step)
+    assert not np.array_equal(reduced(frames, flow)[4], frames[4])
+    flow.forward_error[4] = flow.backward_error[4] = NOT_FOLLOWED
+    assert np.array_equal(reduced(frames, flow)[4], frames[4])

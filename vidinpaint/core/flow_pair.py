@@ -8,7 +8,7 @@ import numpy as np
 
 from vidinpaint.core.window import Box
 
-NOT_FOLLOWED = np.float32(1e6)  # forward-backward error where no flow was estimated
+NOT_FOLLOWED = np.float32(1e6)  # forward-backward error where no flow was estimated, or the picture is replaced
 CAMERA_RESTS = 0.02  # pixels per frame of `camera_motion` below which the camera is static
 GRID = 8  # pixels between the samples of which it is the median
 

@@ -11,7 +11,8 @@ from typing import NamedTuple
 import cv2
 import numpy as np
 
-from vidinpaint.core.flow_pair import FlowPair
+from vidinpaint.core.flow_pair import NOT_FOLLOWED, FlowPair
+from vidinpaint.core.window import Box
 from vidinpaint.numerics.channels import channel_mean
 from vidinpaint.numerics.kernels import kernel
 from vidinpaint.numerics.median import median
@@ -64,8 +65,10 @@ def _correction(
     mask = mask[box.slices]
     compared = dilate(mask, AVERAGED // 2 if last else AROUND, "square")
     change, colour = np.zeros((*mask.shape, 3), np.float32), np.empty(3, np.float32)
-    for other, motion in ((t - 1, flow.backward[t - 1]), (t + 1, flow.forward[t])):
-        _add_difference(pixels[t], pixels[other], nothing, motion, flow.step, box.y, box.x, compared, colour, change)
+    ways = (t - 1, flow.backward[t - 1], flow.backward_error[t - 1]), (t + 1, flow.forward[t], flow.forward_error[t])
+    for other, motion, error in ways:
+        followed = compared & _followed(error, flow.step, box)
+        _add_difference(pixels[t], pixels[other], nothing, motion, flow.step, box.y, box.x, followed, colour, change)
     change /= 3  # to the mean of the three frames
     size = cv2.blur(channel_mean(change * change), (AVERAGED, AVERAGED))
     least = last.least if last else _least(size[compared & ~mask])
@@ -75,6 +78,12 @@ def _correction(
     share = 1 - least / size[y, x]
     where = y + box.y, x + box.x
     return _Correction(where, np.clip(pixels[t][where] + share[:, None] * change[y, x], 0, 1), least)
+
+
+def _followed(error: np.ndarray, step: int, box: Box) -> np.ndarray:
+    """bool (h, w): the pixels of a box from which flow with these errors leads on, and not across a local cut."""
+    rows, columns = (np.arange(part.start, part.stop) // step for part in box.slices)
+    return np.asarray((error < NOT_FOLLOWED).take(rows, 0).take(columns, 1))
 
 
 def _least(around: np.ndarray) -> np.float32:

@@ -19,6 +19,7 @@ from vidinpaint.flow.downscaling import LONGEST, downscaled, downscaling_steps
 from vidinpaint.flow.estimate import Guess, continued_flow, first_flow, refined_flow
 from vidinpaint.flow.interface import FlowMethod
 from vidinpaint.flow.learned_completion import LearnedCompletion
+from vidinpaint.flow.local_cuts import with_local_cuts
 from vidinpaint.flow.second_pass import needs_second_pass
 from vidinpaint.inpainters.interface import inpaint_array
 from vidinpaint.inpainters.pde.telea import Telea
@@ -95,8 +96,10 @@ class EstimateFlow(Settings):
 
         def estimate(frames: np.ndarray, mask: np.ndarray) -> FlowPair:
             if strokes and passes == 1 and method.completes and not (follows or self.learned):
-                return continued_flow(method, frames, mask)
-            return self._estimate(method, frames, mask, follows, mask_fit.follows, passes)
+                flow = continued_flow(method, frames, mask)
+            else:
+                flow = self._estimate(method, frames, mask, follows, mask_fit.follows, passes)
+            return with_local_cuts(flow, frames, mask)
 
         if not (at_rest.source == Source.PROPAGATED).any():
             return estimate(frames, unknown).scaled(1 << steps)

@@ -14,6 +14,7 @@ import numpy as np
 from vidinpaint.core.flow_pair import NOT_FOLLOWED, FlowPair
 from vidinpaint.flow.downscaling import downscaled
 from vidinpaint.numerics.channels import channel_mean
+from vidinpaint.numerics.correlation import correlation
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.local_mean import local_mean
 from vidinpaint.numerics.morphology import parts_at
@@ -81,5 +82,4 @@ def with_local_cuts(flow: FlowPair, frames: np.ndarray, masks: np.ndarray) -> Fl
 
 def _are_alike(first: np.ndarray, second: np.ndarray) -> bool:
     """Whether grey levels (N,) show the same in another light."""
-    covariance = np.mean((first - first.mean()) * (second - second.mean()))
-    return bool(covariance > MAX_CORRELATION * first.std() * second.std())
+    return correlation(first - first.mean(), second - second.mean()) > MAX_CORRELATION

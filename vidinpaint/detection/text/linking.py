@@ -6,6 +6,7 @@ from vidinpaint.core.window import Box
 from vidinpaint.detection.text.planes import clearest_plane, core, high_frequencies, plane_of
 from vidinpaint.detection.text.probability_map import Found
 from vidinpaint.detection.text.samples import Track
+from vidinpaint.numerics.correlation import correlation
 
 ALIKE = 0.45
 """Correlation of high frequencies from which two looks at the same place are the same text. Measured on imposed
@@ -15,12 +16,6 @@ TALLER = 1.4  # times the height of a line, from which a box is of more than thi
 WIDER = 2.0  # times the width of a line, from which a taller box is of another line
 LONGER = 1.5  # times the width of a line, from which another one at its place may only have a part that looks like it
 GAP = 1.5  # heights of a line, up to which two boxes beside one another are of the same line
-
-
-def correlation(first: np.ndarray, second: np.ndarray) -> float:
-    """Normalised correlation of two arrays without mean, -1 to 1; 0 where one of them is flat."""
-    energy = float(np.sqrt((first**2).sum() * (second**2).sum()))
-    return float((first * second).sum()) / energy if energy > 1e-6 else 0.0
 
 
 class Linker:

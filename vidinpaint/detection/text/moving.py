@@ -8,10 +8,11 @@ import cv2
 import numpy as np
 
 from vidinpaint.core.window import Box
-from vidinpaint.detection.text.linking import TALLER, correlation, rows, share
+from vidinpaint.detection.text.linking import TALLER, rows, share
 from vidinpaint.detection.text.planes import high_frequencies
 from vidinpaint.detection.text.probability_map import Found
 from vidinpaint.detection.text.samples import Track
+from vidinpaint.numerics.correlation import correlation
 
 ALIKE = (
     0.6  # correlation from which a line is found again at another place: higher than at the same one, as many are tried

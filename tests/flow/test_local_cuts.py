@@ -51,3 +51,11 @@ def test_the_stage_that_estimates_flow_marks_the_cut() -> None:
     canvas = Canvas(with_inset(np.arange(T) < CUT), np.where(MASKS, Source.UNFILLED, Source.ORIGINAL).astype(np.uint8))
     flow = EstimateFlow()(SimpleNamespace(width=W, height=H), MaskFit(), canvas)  # type: ignore[arg-type]
     assert np.flatnonzero((flow.forward_error[:, MASKS[0]] == NOT_FOLLOWED).all(1)).tolist() == [CUT - 1]
+
+
+def test_where_the_camera_swings_a_part_that_is_not_followed_is_no_cut() -> None:
+    speed = 16
+    frames = pan(T, H, W, speed)
+    frames[CUT:] = np.where(INSET[CUT:, ..., None], np.float32(0.05), frames[CUT:])
+    swinging = replace(NO_MOTION, forward=NO_MOTION.forward + np.array([-speed, 0], np.float32))
+    assert with_local_cuts(swinging, frames, MASKS) is swinging

@@ -13,7 +13,7 @@ import numpy as np
 
 from vidinpaint.core.flow_pair import NOT_FOLLOWED, FlowPair
 from vidinpaint.flow.downscaling import downscaled
-from vidinpaint.numerics.channels import channel_mean
+from vidinpaint.numerics.channels import channel_mean, lengths
 from vidinpaint.numerics.correlation import correlation
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.local_mean import local_mean
@@ -26,6 +26,7 @@ CHANGED = 30 / 255  # mean difference of a block's colours
 QUIET = 2  # pairs of frames before and after a cut in which a block does not change; 1 may be a repeated frame
 SIGMA, MIN_SHARE = 6.0, 0.6  # blocks over which the changed ones are counted, and their share in a cut
 MIN_SHARE_BESIDE = 0.15  # up to which a cut goes on: in its corners, and under masks that lie across its edge
+MAX_SPEED = 12  # pixels per frame of the camera; where it is faster, flow fails now and then, and that is no cut
 MAX_CORRELATION = 0.85  # of the grey levels before and after a cut
 
 
@@ -66,9 +67,12 @@ def with_local_cuts(flow: FlowPair, frames: np.ndarray, masks: np.ndarray) -> Fl
     pixels, hidden = downscaled(frames, masks, HALVINGS)
     numbers = range(len(flow.static))
     pairs = in_threads(lambda t: _Pair.of(pixels[t : t + 2], hidden[t : t + 2], flow.forward[t]), numbers)
+    speeds = lengths(flow.camera[0])
 
     def cut(t: int) -> np.ndarray:
-        return pairs[t].replaced(np.sum([pair.changed for pair in pairs[max(0, t - QUIET) : t + QUIET + 1]], 0) == 1)
+        close = slice(max(0, t - QUIET), t + QUIET + 1)
+        once = np.sum([pair.changed for pair in pairs[close]], 0) == 1
+        return pairs[t].replaced(once & (np.median(speeds[close]) <= MAX_SPEED))
 
     cuts = {t: blocks for t, blocks in enumerate(in_threads(cut, numbers)) if blocks.any()}
     if not cuts:

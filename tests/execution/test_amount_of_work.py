@@ -85,6 +85,15 @@ def test_a_run_needs_no_more_work_than_before(
     assert not less, f"less work: {', '.join(less)}. Well done: set WORK[{camera!r}] = {found}"
 
 
+def test_under_a_mask_that_moves_only_what_no_frame_shows_is_synthesised(monkeypatch: pytest.MonkeyPatch) -> None:
+    frames = (pan(FRAMES, HEIGHT, WIDTH, 0.0) * 255).astype(np.uint8)
+    masks = np.concatenate([box_masks(1, HEIGHT, WIDTH, (40 + t, 30, 30, 40)) for t in range(FRAMES)])
+    work: dict[str, list[int]] = defaultdict(list)
+    count_calls(monkeypatch, work)
+    vidinpaint.inpaint(frames, masks, runner="serial", settings=["reference_frames.count=1"])
+    assert max(work["synthesised"]) <= TOLERANCE * np.count_nonzero(masks.all(0))
+
+
 def _above(one: Mapping[str, int], other: Mapping[str, int]) -> list[str]:
     """The names of the figures that are clearly higher in one of two tables."""
     return sorted(name for name in one if one[name] > TOLERANCE * other.get(name, 0) + FEW)

@@ -18,6 +18,7 @@ from vidinpaint.inpainters.interface import VideoInpainter, inpaint_frames
 from vidinpaint.masks.fit import MaskFit
 from vidinpaint.masks.masks import Masks
 from vidinpaint.numerics.laplace import smooth_interpolation
+from vidinpaint.propagation.motion_choice import follows_object
 from vidinpaint.propagation.synthesise import InpaintImage, synthesise_remaining
 from vidinpaint.propagation.thin_parts import come_and_go
 from vidinpaint.reference_frames.alignment import ShotFrame
@@ -89,7 +90,8 @@ class Inpaint(UsesInpainters):
         many = np.count_nonzero(unknown) > (MIN_UNFILLED_THIN if is_thin else MIN_UNFILLED) * inpainted
         owned = clip.cut(window.start, window.stop)
         synthesise = image_synthesis(self.method, self.options, self.detail, self.curation)
-        if many and _has_shot_alone(window, plan) and (mask_fit.follows or _is_extended(mask, masks, window)):
+        is_object = mask_fit.follows or follows_object(mask)  # a mask that stays gets its patches from the whole frame
+        if many and _has_shot_alone(window, plan) and (is_object or _is_extended(mask, masks, window)):
             reference_frames.leave_to_window(dict(enumerate(mask, window.read_start)))
             synthesise = reference_frames.synthesise
         key_frames = _KeyFrames(owned, mask[window.owned], crop, reference_frames if many else None, synthesise)

@@ -43,6 +43,10 @@ STEPS: dict[str, dict[str, Step]] = {
         "flow that leaves out the masks (OpenCV's DIS instead)": Step(("flow.method=dis",)),
         "flow at full size around small masks": Step(("flow.masked_dis.full_size=0",)),
         "a second pass where flow is inconsistent": Step(("flow.passes=1",)),
+        "motion that is carried under the mask": Step(function="vidinpaint.flow.estimate.add_inertia"),
+        "cuts in a part of the picture": Step(
+            function="vidinpaint.stages.flow.with_local_cuts", instead=lambda flow, *_: flow
+        ),
         "places at rest": Step(function="vidinpaint.stages.resting.propagate_at_rest"),
         "closing seams between sources": Step(  # colours are held so firmly that nothing bends them
             function="vidinpaint.propagation.seams._screening", instead=lambda _, values: np.full_like(values, 1e6)

@@ -11,6 +11,7 @@ from vidinpaint.core.flow_pair import CAMERA_RESTS, FirstFlow, FlowPair, camera_
 from vidinpaint.flow.camera_compensation import compensate_camera
 from vidinpaint.flow.completion import background_planes, complete
 from vidinpaint.flow.consistency import forward_backward_error
+from vidinpaint.flow.inertia import add_inertia
 from vidinpaint.flow.interface import FlowMethod
 from vidinpaint.flow.parallax import with_parallax
 from vidinpaint.flow.passing_things import passing_things
@@ -162,6 +163,12 @@ def refined_flow(method: FlowMethod, draft: np.ndarray, masks: np.ndarray, still
     forward = smooth_interpolation(forward, wrong_forward)
     backward = smooth_interpolation(backward, wrong_backward)
     return _flow_pair(forward, backward, still)
+
+
+def with_inertia(flow: FlowPair, masks: np.ndarray) -> FlowPair:
+    """The flow after `add_inertia`, which changes its arrays; masks bool (T, H, W)."""
+    add_inertia(flow.forward, flow.backward, masks, flow.static)
+    return _flow_pair(flow.forward, flow.backward, flow.static)
 
 
 def under_mask(

@@ -26,6 +26,7 @@ BLOCK = 4  # pixels of the side of a block, which has one velocity
 AROUND = 2.0  # blocks: sigma of the surroundings that tell how motion varies
 MIN_VARIANCE = 1e-3  # pixels squared: of a velocity that was measured, and what each frame adds to it
 OTHER_THING = 0.1  # share of its squared difference from a carried velocity that is added to the variance of a guess
+MIN_COVERED = 0.3  # share of a block at which others arrive; below it, precision falls with that share
 NEGLIGIBLE = 0.02  # pixels: a slope or an acceleration that is as good as none
 LASTING = 2.0  # variance per frame over the cube of the typical acceleration: small ones are mostly errors of the flow
 
@@ -128,7 +129,7 @@ def _moved(estimate: _Estimate) -> _Estimate:
     """The estimate where its velocities lead; where several meet, the precise ones prevail."""
     sums = np.zeros((*estimate.precision.shape, 4), np.float32)
     _splat(*estimate, sums)
-    return _Estimate(sums[..., :2] / (sums[..., 2:3] + 1e-12), sums[..., 2] / np.maximum(sums[..., 3], 0.3))
+    return _Estimate(sums[..., :2] / (sums[..., 2:3] + 1e-12), sums[..., 2] / np.maximum(sums[..., 3], MIN_COVERED))
 
 
 def _correct(flow: np.ndarray, guess: _Guess, *others: _Estimate) -> None:

@@ -71,8 +71,9 @@ def with_local_cuts(flow: FlowPair, frames: np.ndarray, masks: np.ndarray) -> Fl
 
     def cut(t: int) -> np.ndarray:
         close = slice(max(0, t - QUIET), t + QUIET + 1)
-        once = np.sum([pair.changed for pair in pairs[close]], 0) == 1
-        return pairs[t].replaced(once & (np.median(speeds[close]) <= MAX_SPEED))
+        if np.median(speeds[close]) > MAX_SPEED:
+            return np.zeros_like(pairs[t].changed)
+        return pairs[t].replaced(np.sum([pair.changed for pair in pairs[close]], 0) == 1)
 
     cuts = {t: blocks for t, blocks in enumerate(in_threads(cut, numbers)) if blocks.any()}
     if not cuts:

@@ -10,7 +10,7 @@ MASKS = box_masks(1, 60, 80, (20, 15, 40, 30))
 FRAMES = 0.3 + 0.4 * texture(60, 80)[None]
 
 
-@pytest.mark.parametrize("step", [-0.04, 0.04, 0.2], ids=["darker", "brighter", "smoke"])
+@pytest.mark.parametrize("step", [-0.04, 0.04, 0.2, -0.12], ids=["darker", "brighter", "smoke", "faint shadow"])
 def test_a_faint_step_is_closed(step: float) -> None:
     pixels = FRAMES - np.float32(step)
     meet_surroundings(pixels, np.where(MASKS[..., None], np.float32(np.nan), FRAMES), MASKS)

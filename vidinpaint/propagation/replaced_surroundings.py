@@ -14,8 +14,9 @@ from vidinpaint.numerics.morphology import bounding_box, dilate, distance_outsid
 from vidinpaint.numerics.threads import in_threads
 
 BORDER = 2  # pixels beside a mask that are compared
-MAX_STEP = 20 / 255  # a larger difference is that of a shadow or a thing, which must not spread
+MAX_STEP = 20 / 255  # a larger difference is that of a thing or a deep shadow, which must not spread
 MAX_HAZE = 80 / 255  # the same where all colours are brighter: smoke, dust and spray have no edge of their own
+MAX_SHADE = 40 / 255  # where all are darker: left as it is, a faint shadow would end in a hard edge at the mask
 SIGMA = 1.4  # pixels that are averaged, so that grain does not spread either
 REACH = 12.0  # pixels over which the correction falls by a factor of e
 
@@ -39,7 +40,7 @@ def meet_surroundings(pixels: np.ndarray, frames: np.ndarray, masks: np.ndarray)
 def _correction(step: np.ndarray, mask: np.ndarray) -> np.ndarray:
     """float32 (H, W, 3), 0 outside the mask; step float32 (H, W, 3) counts only beside it."""
     border = dilate(mask, BORDER, "square") & ~mask
-    most = np.where(channel_min(step) > 0, MAX_HAZE, MAX_STEP)
+    most = np.select([channel_min(step) > 0, channel_max(step) < 0], [MAX_HAZE, MAX_SHADE], MAX_STEP)
     faint = np.where((border & (channel_max(np.abs(step)) < most))[..., None], step, np.float32(0))
     mean = local_mean(faint, border, SIGMA)
     return np.asarray(push_pull(mean, border) * per_channel(mask * np.exp((1 - distance_outside(mask)) / REACH)))

@@ -30,7 +30,7 @@ WORK: dict[str, dict[str, int]] = {
     "static camera": {
         "converted to RGB": 672768, "flow": 26600, "interpolated": 23600, "synthesised": 3600, "traced": 70800,
     },
-    "moving camera, shadows": {"converted to RGB": 595968, "flow": 1168424, "interpolated": 75050, "traced": 66160},
+    "moving camera, shadows": {"converted to RGB": 595968, "flow": 767144, "interpolated": 75050, "traced": 66160},
 }  # fmt: skip
 """Pixels, by what is done with them."""
 

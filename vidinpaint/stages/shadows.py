@@ -11,8 +11,8 @@ from vidinpaint.core.clip import Clip
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box, Window
-from vidinpaint.flow.dis import Dis
 from vidinpaint.flow.estimate import background_flow, flow_around, passing_by
+from vidinpaint.flow.masked_dis import MaskedDis
 from vidinpaint.masks.fit import MaskFit
 from vidinpaint.numerics.channels import channel_min, pixels_where
 from vidinpaint.numerics.morphology import dilate
@@ -29,7 +29,8 @@ from vidinpaint.stages.exposure import MatchExposure, exposure_of
 from vidinpaint.video.pixels.colour import downscaled_rgb, rgb_from_planes
 
 SIZE = 320  # longer side, in pixels, of the frames that are compared: shadows are large and soft
-FLOW = Dis(sparse=True)
+FLOW = MaskedDis(stride=5, rounds=3, full_size=0)
+"""Coarse, and blind to the masks: beside a large object, other flow contradicts itself, and no ground is found."""
 ROUNDS = 2  # the second one follows long shadows, and no longer takes parts of them for background
 FEW = 0.002  # of the masks; where no more is found near the limit of the reach, no shadow goes on beyond it
 MAX_ISLAND = 0.0005  # of the frame; smaller known areas in a mask show hardly any background
@@ -152,7 +153,7 @@ def _found(
 
     A shadow whose gain can be told is not among it; that gain is returned, too, or None.
     """
-    found, flow, gain = np.zeros_like(masks), None, None
+    found, gain = np.zeros_like(masks), None
     searched = _lower_parts(masks) if ground_only and not tracked else np.ones_like(masks)
     around = flow_around(FLOW, frames, masks)
     passing = passing_by(around, masks)
@@ -166,7 +167,7 @@ def _found(
         propagate_at_rest(pixels, unknown)
         missing = unknown & ~joined & searched  # what is under the masks is not compared
         if missing.any():
-            flow = flow or background_flow(around, unknown)
+            flow = background_flow(around, unknown)  # in each round: what was estimated on a shadow moves with it
             propagate_once(pixels, missing, flow, STRICT, doubted=unknown)
             if has_shadow and not number:
                 gain = shadow_gain(frames, masks, flow.forward, ROUNDS * reach)

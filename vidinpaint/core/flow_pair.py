@@ -128,7 +128,7 @@ class FirstFlow(NamedTuple):
     """Flow around the masks, and two answers to what moves under them.
 
     completed   as the pixels around the masks move, things that move by themselves included
-    background  as the background moves; the same object where there is nothing to choose
+    background  as the background moves, but for what `keep_partly_hidden` finds; the same object without a choice
     """
 
     completed: FlowPair

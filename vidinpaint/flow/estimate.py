@@ -14,6 +14,7 @@ from vidinpaint.flow.consistency import forward_backward_error
 from vidinpaint.flow.inertia import add_inertia
 from vidinpaint.flow.interface import FlowMethod
 from vidinpaint.flow.parallax import with_parallax
+from vidinpaint.flow.partly_hidden import keep_partly_hidden
 from vidinpaint.flow.passing_things import passing_things
 from vidinpaint.flow.planar import planar_fields
 from vidinpaint.flow.reaching_out import reaching_out
@@ -72,7 +73,11 @@ def first_flow(
         reaching = reaching_out(forward, background[0], masks[:-1] & ~still[:, None, None], outlined)
         if reaching < (MOST_REACHING if outlined else MOST_REACHING_LOOSE):
             passing = passing_things(forward, backward, background, masks, still)
-            alone = replace(_alone(around, background, masks | passing, method.completes), passing=passing)
+            ahead, behind = _alone(around, background, masks | passing, method.completes)
+            if method.completes:
+                keep_partly_hidden(ahead, forward, masks[:-1], masks[1:], passing[:-1])
+                keep_partly_hidden(behind, backward, masks[1:], masks[:-1], passing[1:])
+            alone = replace(_flow_pair(ahead, behind, still), background=True, passing=passing)
     if alone and reaching < HARDLY_REACHING:
         return _without_choice(alone)
     completed = _as_estimated(around, masks, outlined) if method.completes and follows and not guess else None
@@ -119,7 +124,7 @@ def background_flow(around: FlowAround, masks: np.ndarray) -> FlowPair:
 
     around  flow around these masks, bool (T, H, W), or smaller ones
     """
-    return _alone(around, _planes(around, masks), masks)
+    return replace(_flow_pair(*_alone(around, _planes(around, masks), masks), around.still), background=True)
 
 
 def passing_by(around: FlowAround, masks: np.ndarray) -> np.ndarray:
@@ -134,8 +139,10 @@ def _planes(around: FlowAround, masks: np.ndarray) -> list[np.ndarray]:
     return [planar_fields(each, *masks.shape[1:]) for each in planes]
 
 
-def _alone(around: FlowAround, background: Sequence[np.ndarray], masks: np.ndarray, exact: bool = False) -> FlowPair:
-    """The flow, with that of the background under the masks and around them; background: that of its plane.
+def _alone(
+    around: FlowAround, background: Sequence[np.ndarray], masks: np.ndarray, exact: bool = False
+) -> tuple[np.ndarray, np.ndarray]:
+    """Both flows, with that of the background under the masks and around them; background: that of its plane.
 
     exact  whether the flow is right up to the masks, so that parallax can be measured closer to them, and finer
     """
@@ -148,7 +155,7 @@ def _alone(around: FlowAround, background: Sequence[np.ndarray], masks: np.ndarr
     (forward,) = frame_by_frame(replace_near, background[0], around.forward, near[:-1], replaced[:-1])
     (backward,) = frame_by_frame(replace_near, background[1], around.backward, near[1:], replaced[1:])
     forward[around.still] = backward[around.still] = 0
-    return replace(_flow_pair(forward, backward, around.still), background=True)
+    return forward, backward
 
 
 def refined_flow(method: FlowMethod, draft: np.ndarray, masks: np.ndarray, still: np.ndarray) -> FlowPair:

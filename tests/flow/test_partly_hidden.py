@@ -36,11 +36,27 @@ def test_a_partly_hidden_thing_keeps_its_motion_unless_it_moves_with_the_mask(sp
     assert np.abs(flow.forward[1, 12:24, 60:120]).max() < 0.3  # the ground behind the rest of the mask
 
 
-@pytest.mark.parametrize(("camera", "passes", "kept"), [(2, False, True), (2, True, False), (12, False, False)])
-def test_nothing_is_kept_of_what_passes_by_or_while_the_camera_is_fast(camera: int, passes: bool, kept: bool) -> None:
+@pytest.mark.parametrize(
+    ("camera", "passes", "leads_back", "kept"),
+    [(2, False, True, True), (2, True, True, False), (12, False, True, False), (2, False, False, False)],
+    ids=["a thing", "it passes by", "a fast camera", "an error of the flow"],
+)
+def test_what_is_no_such_thing_moves_with_the_background(
+    camera: int, passes: bool, leads_back: bool, kept: bool
+) -> None:
     masks = scene(0)[1][:1]
     background = np.full((1, HEIGHT, WIDTH, 2), (camera, 0), np.float32)
-    flow = background.copy()
+    flow, opposite = background.copy(), -background
     flow[0, 54:88, 80:110, 0] += 2
-    keep_partly_hidden(background, flow, masks, masks, np.full(masks.shape, passes))
+    if leads_back:
+        opposite[0, 54:88, 82 + camera : 112 + camera, 0] -= 2
+    keep_partly_hidden(background, flow, opposite, masks, masks, np.full(masks.shape, passes))
     assert np.array_equal(background, flow) == kept
+
+
+def test_there_is_a_choice_of_motion_even_if_hardly_anything_reaches_out_of_the_masks() -> None:
+    panning = np.stack([np.roll(texture(0), t, 1) for t in range(FRAMES)])
+    flow = first_flow(MaskedDis(), panning, scene(0)[1])
+    assert flow.hides_all
+    assert flow.background.background
+    assert not flow.completed.background

@@ -93,12 +93,20 @@ def test_slivers_beside_an_object_leave_no_specks_where_other_frames_show_the_pl
 
 
 @pytest.mark.parametrize(
-    ("cost", "outlined", "taken"), [(0.9, True, False), (0.82, True, True), (0.82, False, False), (0.7, False, True)]
+    ("cost", "outlined", "hides_all", "taken"),
+    [
+        (0.95, True, False, False),
+        (0.87, True, False, True),
+        (0.87, False, False, False),
+        (0.7, False, False, True),
+        (1.0, False, True, True),
+        (1.05, True, True, False),
+    ],
 )
-def test_under_loose_masks_the_background_must_be_clearly_better(
-    monkeypatch: pytest.MonkeyPatch, cost: float, outlined: bool, taken: bool
+def test_the_less_the_masks_speak_for_an_object_the_better_the_background_must_be(
+    monkeypatch: pytest.MonkeyPatch, cost: float, outlined: bool, hides_all: bool, taken: bool
 ) -> None:
     masks = box_masks(3, HEIGHT, WIDTH, OBJECT)
-    flow = FirstFlow(FlowPair.zero(*masks.shape), FlowPair.zero(*masks.shape))
+    flow = FirstFlow(FlowPair.zero(*masks.shape), FlowPair.zero(*masks.shape), hides_all)
     monkeypatch.setattr(motion_choice, "_cost", lambda *arguments: cost if arguments[-1] is flow.background else 1)
     assert follows_background(pan(3, HEIGHT, WIDTH, SPEED), masks, flow, outlined) == taken

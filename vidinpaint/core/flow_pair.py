@@ -129,7 +129,9 @@ class FirstFlow(NamedTuple):
 
     completed   as the pixels around the masks move, things that move by themselves included
     background  as the background moves, but for what `keep_partly_hidden` finds; the same object without a choice
+    hides_all   whether hardly anything that moves reaches out of the masks, which speaks for the background's motion
     """
 
     completed: FlowPair
     background: FlowPair
+    hides_all: bool = False

@@ -31,8 +31,8 @@ Guess = Callable[[np.ndarray, np.ndarray, np.ndarray, np.ndarray], np.ndarray]  
 MIN_MOTION = 0.05  # pixels per frame: less counts as no motion while the camera rests
 HARDLY_REACHING, MOST_REACHING, MOST_REACHING_LOOSE = 0.22, 0.8, 0.45
 """Pixels that move by themselves beyond a mask's surroundings, per masked pixel. Up to the first, the mask hides all of
-an object, and what is behind it moves with the background; from the second on, it hides a part of something, or
-from the third, if it is not known to outline an object."""
+an object, and what is behind it is likely to move with the background; from the second on, it hides a part of
+something, or from the third, if it is not known to outline an object."""
 NEAR_MASK = 3  # pixels around a mask where even good flow may be wrong
 
 
@@ -75,11 +75,11 @@ def first_flow(
             passing = passing_things(forward, backward, background, masks, still)
             ahead, behind = _alone(around, background, masks | passing, method.completes)
             if method.completes:
-                keep_partly_hidden(ahead, forward, masks[:-1], masks[1:], passing[:-1])
-                keep_partly_hidden(behind, backward, masks[1:], masks[:-1], passing[1:])
+                keep_partly_hidden(ahead, forward, backward, masks[:-1], masks[1:], passing[:-1])
+                keep_partly_hidden(behind, backward, forward, masks[1:], masks[:-1], passing[1:])
             alone = replace(_flow_pair(ahead, behind, still), background=True, passing=passing)
     if alone and reaching < HARDLY_REACHING:
-        return _without_choice(alone)
+        return FirstFlow(_flow_pair(*around), alone, hides_all=True) if method.completes else _without_choice(alone)
     completed = _as_estimated(around, masks, outlined) if method.completes and follows and not guess else None
     if not completed:
         ahead, behind = under_mask(forward, backward, masks, np.stack(in_threads(_grey_levels, frames)), guess)

@@ -2,13 +2,14 @@
 
 Along the background's motion, people who sway or walk slowly behind the object lose what the mask covers of them.
 They are told from the object's own shadow and soft edge in two ways: much of them is in view, and they do not move as
-the mask does.
+the mask does. From errors of the flow they are told by the opposite flow, which leads back from where they went.
 """
 
 import cv2
 import numpy as np
 
 from vidinpaint.core.flow_pair import camera_motion
+from vidinpaint.flow.consistency import forward_backward_error
 from vidinpaint.flow.reaching_out import GRAIN, MIN_SHARE
 from vidinpaint.numerics.channels import lengths, pixels_where
 from vidinpaint.numerics.morphology import dilate
@@ -19,15 +20,22 @@ RING = 6, 24  # pixels from a mask between which a thing is judged
 MIN_PIXELS, MIN_IN_VIEW = 30, 0.5  # of a thing in that ring; the same per hidden pixel
 MOST_LIKE_MASK, MOST_PASSING = 0.3, 0.5  # shares of these pixels that move as the mask does, and that pass by
 FAST_CAMERA = 10.0  # pixels per frame from which on the picture is blurred, and errors of the flow look like things
+MAX_ERROR, MIN_CONFIRMED = 0.5, 0.5  # share of their speed by which the way back may miss; share of them that hold it
 EDGE = 2  # pixels around a thing
 
 
 def keep_partly_hidden(
-    background: np.ndarray, flow: np.ndarray, masks: np.ndarray, partner_masks: np.ndarray, passing: np.ndarray
+    background: np.ndarray,
+    flow: np.ndarray,
+    opposite: np.ndarray,
+    masks: np.ndarray,
+    partner_masks: np.ndarray,
+    passing: np.ndarray,
 ) -> None:
     """Write the estimated motion of such things into the background's, in place.
 
     background, flow      float32 (P, H, W, 2), pixels: from each picture to its partner; `flow` also under the masks
+    opposite              float32 (P, H, W, 2), pixels: as `flow`, from each partner to its picture
     masks, partner_masks  bool (P, H, W), True = the object that is removed
     passing               bool (P, H, W): what travels past; it is completed as a layer instead
     """
@@ -35,26 +43,42 @@ def keep_partly_hidden(
     def keep(t: int) -> None:
         if masks[t].any() and partner_masks[t].any():
             shift = _centre(partner_masks[t]) - _centre(masks[t])
-            things = _things(background[t], flow[t], masks[t], shift, passing[t])
+            error = np.sqrt(forward_backward_error(flow[t : t + 1], opposite[t : t + 1], slack=1.0)[0])
+            things = _things(background[t], flow[t], error, masks[t], shift, passing[t])
             background[t] = pixels_where(things, flow[t], background[t])
 
     in_threads(keep, np.flatnonzero(lengths(camera_motion(background)) < FAST_CAMERA).tolist())
 
 
 def _things(
-    background: np.ndarray, flow: np.ndarray, mask: np.ndarray, shift: np.ndarray, passing: np.ndarray
+    background: np.ndarray,
+    flow: np.ndarray,
+    error: np.ndarray,
+    mask: np.ndarray,
+    shift: np.ndarray,
+    passing: np.ndarray,
 ) -> np.ndarray:
-    """bool (H, W): those of one picture; shift float32 (2,): the motion of its mask."""
+    """bool (H, W): those of one picture.
+
+    error float32 (H, W): pixels by which the opposite flow misses, about; shift float32 (2,): the motion of the mask.
+    """
     speed = lengths(flow - background)
     moving = speed > np.maximum(MIN_MOTION, MIN_SHARE * lengths(background))
     count, label = cv2.connectedComponents(cv2.morphologyEx(moving.astype(np.uint8), cv2.MORPH_OPEN, GRAIN))
     ring = dilate(mask, RING[1]) & ~dilate(mask, RING[0])
-    hidden, in_view, like_mask, passes = (
+    hidden, in_view, like_mask, passes, confirmed = (
         np.bincount(label[where], minlength=count)
-        for where in (mask, ring, ring & (lengths(flow - shift) < speed), ring & passing)
+        for where in (
+            mask,
+            ring,
+            ring & (lengths(flow - shift) < speed),
+            ring & passing,
+            ring & (error < MAX_ERROR * speed),
+        )
     )
     is_thing = in_view > np.maximum(MIN_PIXELS, MIN_IN_VIEW * hidden)
     is_thing &= (like_mask < MOST_LIKE_MASK * in_view) & (passes <= MOST_PASSING * in_view)
+    is_thing &= confirmed > MIN_CONFIRMED * in_view
     is_thing[0] = False
     return dilate(is_thing[label], EDGE)
 

@@ -16,9 +16,10 @@ from vidinpaint.propagation.propagate import STRICT
 from vidinpaint.propagation.trace import find_candidates
 
 MIN_CHANGES = 0.25  # of all pairs of frames, in which the mask of an object changes
-MAX_COST_RATIO, MAX_COST_RATIO_LOOSE = 0.85, 0.8
+MAX_COST_RATIO, MAX_COST_RATIO_LOOSE = 0.92, 0.8
 """Of the background's motion to the other; the same under masks that are not known to outline an object, where what
 moves beside them is likely to be behind them as well."""
+MAX_COST_RATIO_HIDDEN = 1.01  # the same if the masks hide all that moves: only a worse result speaks against it
 COMPARED = 300_000  # masked pixels that are tried, about, in frames spread over the window
 ONE_SIDED, UNSEEN = 10 / 255, 30 / 255  # cost of pixels that one direction shows, or none
 
@@ -40,6 +41,8 @@ def follows_background(frames: np.ndarray, masks: np.ndarray, flow: FirstFlow, o
     index = mask_pixels.index_map(masks.shape)
     hidden = masks.copy()  # writable, for which kernels are compiled
     one, other = (_cost(frames, hidden, mask_pixels, index, each) for each in (flow.completed, flow.background))
+    if flow.hides_all:
+        return other <= MAX_COST_RATIO_HIDDEN * one
     return other < (MAX_COST_RATIO if outlined else MAX_COST_RATIO_LOOSE) * one
 
 

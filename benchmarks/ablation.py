@@ -80,6 +80,7 @@ STEPS: dict[str, dict[str, Step]] = {
             function="vidinpaint.stages.propagate.stained", instead=lambda _, masks, __: np.zeros_like(masks)
         ),
         "meeting the surroundings": Step(function="vidinpaint.stages.replaced_surroundings.meet_surroundings"),
+        "own motion of what is partly hidden": Step(function="vidinpaint.flow.estimate.keep_partly_hidden"),
         "things behind the object": Step(
             function="vidinpaint.stages.things_behind.show_things_behind",
             instead=lambda *given: np.zeros(given[3].shape[:3], bool),

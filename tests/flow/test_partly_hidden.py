@@ -4,6 +4,7 @@ import cv2
 import numpy as np
 import pytest
 
+from tests.scenes import pan
 from vidinpaint.flow.estimate import first_flow
 from vidinpaint.flow.masked_dis import MaskedDis
 from vidinpaint.flow.partly_hidden import keep_partly_hidden
@@ -54,9 +55,9 @@ def test_what_is_no_such_thing_moves_with_the_background(
     assert np.array_equal(background, flow) == kept
 
 
-def test_there_is_a_choice_of_motion_even_if_hardly_anything_reaches_out_of_the_masks() -> None:
-    panning = np.stack([np.roll(texture(0), t, 1) for t in range(FRAMES)])
-    flow = first_flow(MaskedDis(), panning, scene(0)[1])
-    assert flow.hides_all
+@pytest.mark.parametrize(("camera", "tried"), [(0.5, True), (3, False)])
+def test_if_the_masks_hide_all_that_moves_only_a_slow_camera_leaves_a_choice(camera: float, tried: bool) -> None:
+    flow = first_flow(MaskedDis(), pan(FRAMES, HEIGHT, WIDTH, camera), scene(0)[1])
     assert flow.background.background
-    assert not flow.completed.background
+    assert flow.hides_all == tried
+    assert (flow.completed is not flow.background) == tried

@@ -33,6 +33,9 @@ HARDLY_REACHING, MOST_REACHING, MOST_REACHING_LOOSE = 0.22, 0.8, 0.45
 """Pixels that move by themselves beyond a mask's surroundings, per masked pixel. Up to the first, the mask hides all of
 an object, and what is behind it is likely to move with the background; from the second on, it hides a part of
 something, or from the third, if it is not known to outline an object."""
+SLOW_CAMERA = 1.0
+"""Pixels per frame up to which both motions are tried even then. A faster camera may follow the object, and flow that
+leads to its shadow again agrees almost as well as the background's."""
 NEAR_MASK = 3  # pixels around a mask where even good flow may be wrong
 
 
@@ -79,7 +82,9 @@ def first_flow(
                 keep_partly_hidden(behind, backward, forward, masks[1:], masks[:-1], passing[1:])
             alone = replace(_flow_pair(ahead, behind, still), background=True, passing=passing)
     if alone and reaching < HARDLY_REACHING:
-        return FirstFlow(_flow_pair(*around), alone, hides_all=True) if method.completes else _without_choice(alone)
+        if method.completes and np.median(lengths(alone.camera[0])) < SLOW_CAMERA:
+            return FirstFlow(_flow_pair(*around), alone, hides_all=True)
+        return _without_choice(alone)
     completed = _as_estimated(around, masks, outlined) if method.completes and follows and not guess else None
     if not completed:
         ahead, behind = under_mask(forward, backward, masks, np.stack(in_threads(_grey_levels, frames)), guess)

@@ -162,7 +162,7 @@ def test_only_shadows_on_the_ground_are_removed_if_asked() -> None:
     assert changed[above].mean() < 0.1
 
 
-def test_grow_auto_takes_the_shadow_of_what_moves_and_a_number_does_not() -> None:
+def test_under_masks_that_outline_nothing_only_grow_auto_takes_the_shadow() -> None:
     frames, masks, truth = moving_object()
     shadow = (frames != truth).any(-1) & ~dilate(masks, 4)
     auto, number = (vidinpaint.inpaint(frames, masks, grow=grow) for grow in ("auto", 3))

@@ -43,6 +43,22 @@ def test_a_mask_is_taken_as_it_is_if_asked_for(clip: np.ndarray) -> None:
     assert not changed(clip, discs(16), grow=0).any()
 
 
+def test_a_tight_mask_is_widened_by_no_more_than_a_user_says(clip: np.ndarray) -> None:
+    assert not changed(clip, discs(16), grow=1, shadows=False)[~discs(19)].any()
+    assert changed(clip, discs(16), shadows=False)[~discs(19)].any()
+
+
+@pytest.mark.parametrize(
+    ("grow", "settings", "goes"), [(4, [], True), (0, [], False), (4, ["mask_fit.on=false"], False)]
+)
+def test_growing_an_outline_does_not_bring_its_shadow_back(
+    clip: np.ndarray, grow: int, settings: list[str], goes: bool
+) -> None:
+    shadow = np.roll(discs(12), 18, 1) & ~discs(16)
+    given = np.where(shadow[..., None], clip // 2, clip)
+    assert (changed(given, discs(16), grow=grow, settings=settings)[shadow & ~discs(23)].mean() > 0.8) == goes
+
+
 @pytest.mark.parametrize(("moves", "wider"), [(True, True), (False, False)])
 def test_in_large_frames_a_mask_that_moves_is_widened_more(clip: np.ndarray, moves: bool, wider: bool) -> None:
     frames = [0, 1, 2] if moves else [0, 0, 0]

@@ -52,7 +52,7 @@ TABLE = {
     ),
     "shadows": _option(
         "--shadows/--no-shadows", default=None,
-        help="Also remove the shadows of what is under the masks. [default: where masks follow an object]",
+        help="Also remove the shadows of what is under the masks. [default: where masks outline or track an object]",
     ),
     "clean_plate": _option(
         "--clean-plate", multiple=True, metavar="FILE[@TIME]", shell_complete=files,

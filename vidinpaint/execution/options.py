@@ -158,11 +158,11 @@ def _codec(asked: Table, graph: Graph, output: str) -> Table:
 
 
 def _fitting(asked: Table, graph: Graph) -> Table:
-    """Masks are widened by what a user says, and with 0 taken exactly as they are; `auto` is for objects."""
+    """With a `grow` of 0, masks are taken exactly as they are; `auto` says that they follow an object."""
     if "mask_fit" not in graph.by_name or "grow" not in asked.get("mask", {}):
         return {}
     grow = asked["mask"]["grow"]
-    return {"mask_fit": {"on": False, "complete": grow != 0, "tracked": grow == AUTO}}
+    return {"mask_fit": {"on": grow > 0, "complete": grow != 0, "tracked": grow == AUTO, **asked.get("mask_fit", {})}}
 
 
 def _setting_value(name: str, value: Any) -> Any:

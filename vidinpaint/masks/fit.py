@@ -8,7 +8,7 @@ class MaskFit:
     """How masks fit what they mark.
 
     follows   whether they follow something in the picture
-    rim       pixels by which it reaches past them
+    rim       pixels by which it reaches past them, as they were drawn
     missing   ranges of frames start:stop whose masks are missing, see `missing_ranges`
     unsteady  whether their edges jump, see `is_unsteady`
     late      frames by which they are late, negative if early, see `lateness`

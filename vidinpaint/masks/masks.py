@@ -65,6 +65,15 @@ class Masks:
         pieces = [one.edited(one.start, one.stop, complete) if one.moving else one for one in self._intervals]
         return Masks(pieces, [*self._notes, note], self._files)
 
+    @property
+    def grown(self) -> bool:
+        """Whether the masks are dilated by a `grow` other than 0."""
+        return any(interval.grow for interval in self._intervals)
+
+    def as_drawn(self) -> "Masks":
+        """These masks, with those that move as they were before `grow`."""
+        return Masks([replace(interval, grow=0) for interval in self._intervals], self._notes, self._files)
+
     def replaced(self, start: int, stop: int, others: "Masks") -> "Masks":
         """These masks, with others in the frames start:stop."""
         parts = [*self._between(0, start), *others._between(start, stop), *self._between(stop, len(self))]

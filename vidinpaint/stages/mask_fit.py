@@ -39,7 +39,8 @@ TRACK = "track"  # the mask source whose masks follow an object, and are wide en
 class MeasureFit(Settings):
     """Compares masks that were drawn with the picture around them: do they end inside what they mark?
 
-    Boxes and masks that search the clip are taken as they are.
+    Boxes and masks that search the clip are taken as they are. Masks that move are measured as they were drawn: that
+    a user grows them does not hide that they outline an object.
     """
 
     on: bool = setting(True, "Whether masks that end inside an object are widened.")
@@ -63,8 +64,9 @@ class MeasureFit(Settings):
         fit = MaskFit()
         if self.complete and len(mask_specs) == 1:  # between several, frames may be left out on purpose
             fit = _faults(given_masks, timeline, _stored_grey(reader, timeline))
-        if self.on:
-            drawn = _completed(reader, timeline, given_masks, replace(fit, missing=()))  # those made up are wider
+        if self.on and (not given_masks.grown or _move(given_masks)):
+            outlines = replace(fit, missing=())  # masks that are made up are wider
+            drawn = _completed(reader, timeline, given_masks.as_drawn(), outlines)
             fringe = _fringe(reader, timeline, drawn)
             fit = replace(fit, follows=fringe > 0, rim=fringe + _more(reader, given_masks) if fringe else 0)
         if self.tracked and _move(given_masks):
@@ -125,14 +127,17 @@ def _fringe(reader: Reader, timeline: Timeline, masks: Masks) -> int:
 
 @dataclass(frozen=True)
 class FitMasks:
-    """Completes masks that are missing, late or unsteady, and widens masks that end inside an object by its rim."""
+    """Completes masks that are missing, late or unsteady, and widens masks that end inside an object by its rim.
+
+    Masks that a user has grown are as wide as they should be.
+    """
 
     name: ClassVar[str] = "fitted_masks"
     phase: ClassVar[Phase] = "plan"
 
     def __call__(self, reader: Reader, timeline: Timeline, given_masks: Masks, mask_fit: MaskFit) -> Masks:
         masks = _completed(reader, timeline, given_masks, mask_fit)
-        if not mask_fit.rim:
+        if not mask_fit.rim or given_masks.grown:
             return masks
         note = f"the masks end inside what they mark: {mask_fit.rim} pixels more were inpainted around (--grow 0: none)"
         return masks.edited((), lambda start, stop, given: grown(given, mask_fit.rim), note)

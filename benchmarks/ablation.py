@@ -41,7 +41,7 @@ WHOLE = "nothing"
 STEPS: dict[str, dict[str, Step]] = {
     "moving": {
         "flow that leaves out the masks (OpenCV's DIS instead)": Step(("flow.method=dis",)),
-        "flow at full size around small masks": Step(("flow.masked_dis.full_size=0",)),
+        "flow at full size around the masks": Step(("flow.masked_dis.full_size=0",)),
         "a second pass where flow is inconsistent": Step(("flow.passes=1",)),
         "motion that is carried under the mask": Step(function="vidinpaint.flow.estimate.add_inertia"),
         "cuts in a part of the picture": Step(

@@ -24,13 +24,11 @@ from vidinpaint.video.pixels.colour import rgb_from_planes
 FRAMES, HEIGHT, WIDTH, BOX = 20, 96, 160, (60, 30, 30, 40)
 TOLERANCE, FEW = 1.1, 500  # other processors round differently, and a few decisions depend on it
 WORK: dict[str, dict[str, int]] = {
-    "moving camera": {
-        "converted to RGB": 595968, "flow": 606632, "interpolated": 59406, "synthesised": 9, "traced": 24955,
-    },
+    "moving camera": {"converted to RGB": 595968, "flow": 418000, "traced": 24000},
     "static camera": {
         "converted to RGB": 672768, "flow": 26600, "interpolated": 23600, "synthesised": 3600, "traced": 70800,
     },
-    "moving camera, shadows": {"converted to RGB": 595968, "flow": 767144, "interpolated": 75050, "traced": 66160},
+    "moving camera, shadows": {"converted to RGB": 595968, "flow": 600400, "interpolated": 15314, "traced": 66160},
 }  # fmt: skip
 """Pixels, by what is done with them."""
 
@@ -47,7 +45,7 @@ def count_calls(monkeypatch: pytest.MonkeyPatch, work: dict[str, list[int]]) -> 
 
     monkeypatch.setattr(Dis, "between", count("flow", Dis.between, lambda method, first, second: first.size))
     for name, function, pixels in (
-        ("flow", searched, lambda first, second, guess, stride: guess[..., 0].size),
+        ("flow", searched, lambda first, second, guess, stride, where: np.count_nonzero(where)),
         ("converted to RGB", rgb_from_planes, lambda clip, box, *_: len(clip) * box.area),
         ("traced", find_candidates, lambda pixels, unknown, mask_pixels, *_: len(mask_pixels)),
         ("interpolated", smooth_interpolation, lambda fields, unknown, *_: np.count_nonzero(unknown)),

@@ -69,7 +69,7 @@ def test_a_small_moving_object_is_detected() -> None:
 def test_refined_flow_is_no_worse_on_the_truth() -> None:
     frames = pan(4, 120, 160, 3.0)
     masks = box_masks(4, 120, 160, MASK)
-    flow = refined_flow(Dis(), frames, masks, np.zeros(3, bool))
+    flow = refined_flow(Dis(), frames, masks, first_flow(Dis(), frames, masks).completed)
     assert np.abs(flow.forward[1][masks[0]] - (-3.0, 0.0)).max() < 0.3
 
 

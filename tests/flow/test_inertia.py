@@ -1,7 +1,6 @@
 """A thing that goes under a mask keeps its motion there; what was measured, or guessed well, stays as it is."""
 
 from types import SimpleNamespace
-from unittest.mock import patch
 
 import numpy as np
 import pytest
@@ -65,6 +64,21 @@ def test_the_motion_of_a_shaking_camera_stays() -> None:
     assert lengths(forward - before).max() < 1e-3
 
 
+def test_what_is_hidden_turns_with_a_camera_that_rolls_to_and_fro() -> None:
+    y, x = np.mgrid[:H, :W].astype(np.float32)
+    truth = np.dstack([H / 2 - y, x - W / 2]) * 0.002 * SHAKING[:, None, None, None]
+    forward, masks = truth.copy(), box_masks(T, H, W, (150, 36, SIDE, SIDE))
+    add_inertia(forward, -truth, masks, np.zeros(T - 1, bool))
+    assert lengths(forward - truth)[masks[:-1]].mean() < 0.027  # 0.033 with one acceleration for the frame
+
+
+def test_a_fast_thing_that_covers_the_mask_is_not_slowed_by_the_ground_before_it() -> None:
+    forward = np.zeros((T - 1, H, W, 2), np.float32)
+    forward[MIDDLE, :, 60:140, 0] = 14 + np.random.default_rng(0).normal(0, 1, (H, 80))
+    add_inertia(forward, -forward, MASKS, np.zeros(T - 1, bool))
+    assert forward[MIDDLE, ..., 0][MASKS[MIDDLE]].mean() > 13.5
+
+
 @pytest.mark.parametrize("side", [1, 5, 40])
 def test_frames_of_which_nothing_is_known_do_no_harm(side: int) -> None:
     forward = np.ones((3, side, side, 2), np.float32)
@@ -73,11 +87,9 @@ def test_frames_of_which_nothing_is_known_do_no_harm(side: int) -> None:
 
 
 @pytest.mark.parametrize("outlined", [False, True])
-def test_the_stage_carries_motion_unless_masks_outline_an_object(outlined: bool) -> None:
+def test_the_stage_carries_motion(outlined: bool) -> None:
     band = box_masks(T, H, W, (0, 36, W, SIDE))
     frames = np.where(band[..., None], pan(T, H, W, -SPEED, seed=3), pan(T, H, W, 0.0))
     canvas = Canvas(frames, np.where(MASKS, Source.UNFILLED, Source.ORIGINAL).astype(np.uint8))
-    with patch("vidinpaint.flow.estimate.add_inertia", wraps=add_inertia) as carried:
-        flow = EstimateFlow(passes=1)(SimpleNamespace(width=W, height=H), MaskFit(follows=outlined), canvas)  # type: ignore[arg-type]
-    assert carried.called != outlined
-    assert outlined or own_speed(flow.forward) == pytest.approx(SPEED, abs=0.5)
+    flow = EstimateFlow(passes=1)(SimpleNamespace(width=W, height=H), MaskFit(follows=outlined), canvas)  # type: ignore[arg-type]
+    assert own_speed(flow.forward) == pytest.approx(SPEED, abs=0.5)

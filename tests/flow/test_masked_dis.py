@@ -1,5 +1,7 @@
 """Dense inverse search that leaves out the masked pixels, on motion that is known."""
 
+from unittest.mock import patch
+
 import cv2
 import numba
 import numpy as np
@@ -77,15 +79,26 @@ def test_any_size_and_any_mask_give_finite_flow(size: tuple[int, int], share: fl
         assert np.isfinite(flow).all()
 
 
-@pytest.mark.parametrize(("changes", "outlined", "kept"), [(1, False, True), (0, True, True), (0, False, False)])
-def test_the_flow_is_kept_as_estimated_behind_objects_and_where_things_change(
-    monkeypatch: pytest.MonkeyPatch, changes: int, outlined: bool, kept: bool
-) -> None:
-    frames, masks = pan(3, 120, 160, 3.0), box_masks(3, 120, 160, (60, 44, 40, 32))
-    for t, frame in enumerate(frames):  # a thing that reaches out of the mask
-        frame[24:96, 44:116] = texture(72, 72, changes * t + 1)
-    monkeypatch.setattr(estimate, "reaching_out", lambda *_: 1.0)
-    completed, under_mask = [], estimate.under_mask
-    monkeypatch.setattr(estimate, "under_mask", lambda *arguments: completed.append(True) or under_mask(*arguments))
-    estimate.first_flow(MaskedDis(), frames, masks, outlined=outlined)
-    assert bool(completed) != kept
+def test_a_mask_across_the_frame_is_matched_at_full_size_too() -> None:
+    world = cv2.GaussianBlur(np.random.default_rng(0).random((300, 401, 3), np.float32), (0, 0), 0.6)
+    frames, truth = np.stack([world[:, :-1], world[:, 1:]]), np.array([-1.0, 0.0])
+    masks = box_masks(2, 300, 400, (30, 30, 40, 240)) | box_masks(2, 300, 400, (30, 250, 340, 20))
+    full, half = (errors(method, frames, masks, truth) for method in (MaskedDis(), MaskedDis(full_size=0)))
+    assert full[masks[0]].mean() < half[masks[0]].mean() / 2
+    assert np.array_equal(full[:200, 120:], half[:200, 120:])  # far from it, nothing is spent
+
+
+def test_a_guess_is_improved_and_not_replaced() -> None:
+    frames = np.stack([np.roll(np.tile(texture(120, 16), (1, 10, 1)), 18 * t, 1) for t in range(2)])  # or by 2 pixels
+    forward = np.zeros((1, 120, 160, 2), np.float32) + np.float32([17, 0.5])
+    backward = -forward
+    MaskedDis().improve(frames, forward, backward, ONE_PAIR)
+    assert np.abs(forward[0][MASKS[0]] - (18, 0)).max() < 0.2
+    assert np.abs(backward[0][MASKS[0]] + (18, 0)).max() < 0.2
+
+
+@pytest.mark.parametrize("method", [MaskedDis(), Dis()], ids=["masked_dis", "dis"])
+def test_flow_that_a_method_has_continued_is_not_completed_again(method: FlowMethod) -> None:
+    with patch.object(estimate, "under_mask", wraps=estimate.under_mask) as completed:
+        estimate.first_flow(method, pan(2, 120, 160, 3.0), MASKS, follows=False, outlined=False)
+    assert completed.called != method.completes

@@ -64,7 +64,7 @@ def test_weights_by_hand() -> None:
     mask_pixels = MaskPixels.of(masks)
     found = find_candidates(pixels, masks, mask_pixels, mask_pixels.index_map(masks.shape), flow, 1.0)
     weights = candidate_weights(found)
-    ahead, behind = 1 / (0.3 + 0.03 + 0.15) ** 2, 1 / (0.3 + 0.03) ** 2
+    ahead, behind = 1 / (0.3 + 0.1 + 0.15) ** 2, 1 / (0.3 + 0.1) ** 2
     assert np.allclose(weights, [[ahead, behind]])
     assert np.allclose(fuse(found, weights), (0.8 * ahead + 0.2 * behind) / (ahead + behind))
 

@@ -8,7 +8,6 @@ from vidinpaint.core.progress import Progress, SilentProgress
 from vidinpaint.execution.jobs.job import Job, mask_texts
 from vidinpaint.execution.options import resolved_settings
 from vidinpaint.execution.run_job import run_job
-from vidinpaint.flow.inertia import add_inertia
 from vidinpaint.video.pixels.clean_chroma import clean_chroma
 
 HEIGHT, WIDTH = 96, 128  # pixels
@@ -34,7 +33,6 @@ def warm_up(progress: Progress | None = None) -> float:
         _compile("object_removal", [], moving, _masks(0, len(moving)), progress)
         _compile("object_removal", [], _with_object(moving), _masks(0, len(moving)), progress)
         _clean_chroma(moving[0, ..., 0])
-        _inertia()
     return sum(seconds)
 
 
@@ -50,12 +48,6 @@ def _clean_chroma(plane: np.ndarray) -> None:
     """What runs only where a clip with subsampled chroma is encoded."""
     mask = _masks(0, 1)[0]
     clean_chroma([plane, plane], plane.astype(np.float32), mask, mask, mask, 255)
-
-
-def _inertia() -> None:
-    """What runs only where things move by themselves behind a mask that moves."""
-    forward, backward = np.zeros((2, 2, HEIGHT, WIDTH, 2), np.float32)
-    add_inertia(forward, backward, _masks(MASK_SPEED, 3), np.zeros(2, bool))
 
 
 def _clip(speed: int) -> np.ndarray:

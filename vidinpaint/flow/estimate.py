@@ -18,7 +18,6 @@ from vidinpaint.flow.partly_hidden import keep_partly_hidden
 from vidinpaint.flow.passing_things import passing_things
 from vidinpaint.flow.planar import planar_fields
 from vidinpaint.flow.reaching_out import reaching_out
-from vidinpaint.flow.second_pass import needs_second_pass
 from vidinpaint.flow.static_pairs import static_pairs
 from vidinpaint.flow.trajectory_completion import NO_GUESS, join_sides
 from vidinpaint.flow.unreliable_flow import NEAR, unreliable_flow
@@ -34,8 +33,8 @@ HARDLY_REACHING, MOST_REACHING, MOST_REACHING_LOOSE = 0.22, 0.8, 0.45
 an object, and what is behind it is likely to move with the background; from the second on, it hides a part of
 something, or from the third, if it is not known to outline an object."""
 SLOW_CAMERA = 1.0
-"""Pixels per frame up to which both motions are tried even then. A faster camera may follow the object, and flow that
-leads to its shadow again agrees almost as well as the background's."""
+"""Pixels per frame up to which both motions are tried even then, if masks outline an object. A faster camera may follow
+it, and flow that leads to its shadow again agrees almost as well as the background's."""
 NEAR_MASK = 3  # pixels around a mask where even good flow may be wrong
 
 
@@ -82,32 +81,31 @@ def first_flow(
                 keep_partly_hidden(behind, backward, forward, masks[1:], masks[:-1], passing[1:])
             alone = replace(_flow_pair(ahead, behind, still), background=True, passing=passing)
     if alone and reaching < HARDLY_REACHING:
-        if method.completes and np.median(lengths(alone.camera[0])) < SLOW_CAMERA:
-            return FirstFlow(_flow_pair(*around), alone, hides_all=True)
+        if method.completes and (not outlined or np.median(lengths(alone.camera[0])) < SLOW_CAMERA):
+            return FirstFlow(_with_inertia(around, masks, follows), alone, hides_all=True)
         return _without_choice(alone)
-    completed = _as_estimated(around, masks, outlined) if method.completes and follows and not guess else None
-    if not completed:
+    if method.completes and not guess:  # planes and trajectories would only replace what it has measured
+        completed = _with_inertia(around, masks, follows)
+    else:
         ahead, behind = under_mask(forward, backward, masks, np.stack(in_threads(_grey_levels, frames)), guess)
         ahead[still] = behind[still] = 0
+        if follows and not outlined:  # else it gains nothing, or carries the motion of the object's soft edge
+            add_inertia(ahead, behind, masks, still)
         completed = _flow_pair(ahead, behind, still)
     return FirstFlow(completed, alone or completed)
 
 
-def _as_estimated(around: FlowAround, masks: np.ndarray, outlined: bool) -> FlowPair | None:
-    """The flow as its method continued it under moving masks, if neither planes nor straight trajectories hold there.
-
-    That is where it contradicts itself: behind the masks, things bend or turn. Eight such cases gained 0 to 2 dB.
-    Beside an outlined object, both would continue the motion of its soft edge.
-    """
-    flow = _flow_pair(*around)
-    return flow if outlined or needs_second_pass(flow, masks, follows=True) else None
+def _with_inertia(around: FlowAround, masks: np.ndarray, follows: bool) -> FlowPair:
+    """The flow after `add_inertia`, which changes its arrays."""
+    add_inertia(around.forward, around.backward, masks, around.still, follows)
+    return _flow_pair(*around)
 
 
 def continued_flow(method: FlowMethod, frames: np.ndarray, masks: np.ndarray) -> FlowPair:
     """Flow as a method that `completes` continues it under the masks; see `first_flow`.
 
     Across the strokes of letters it is better than any plane or trajectory: .8 dB in the mean of 17 cases, up to 4 dB
-    where things bend. Under boxes it is worse by .6 dB.
+    where things bend.
     """
     return _flow_pair(*flow_around(method, frames, masks))
 
@@ -163,24 +161,19 @@ def _alone(
     return forward, backward
 
 
-def refined_flow(method: FlowMethod, draft: np.ndarray, masks: np.ndarray, still: np.ndarray) -> FlowPair:
-    """Flow estimated on a draft result; near the masks, inconsistent flow is interpolated smoothly.
+def refined_flow(method: FlowMethod, draft: np.ndarray, masks: np.ndarray, flow: FlowPair) -> FlowPair:
+    """The flow improved on a draft result; near the masks, inconsistent flow is interpolated smoothly.
 
-    draft float32 (T, H, W, 3) in [0, 1], masks bool (T, H, W), still bool (T - 1,): pairs whose flow stays zero.
+    draft float32 (T, H, W, 3) in [0, 1], masks bool (T, H, W). The arrays of `flow` are changed.
     """
-    forward, backward = method.estimate(draft, ~still)
+    forward, backward = flow.forward, flow.backward
+    method.improve(draft, forward, backward, ~flow.static)
     near = dilate(masks, NEAR_MASK)
     wrong_forward = near[:-1] & (forward_backward_error(forward, backward, 1.0) > 1)
     wrong_backward = near[1:] & (forward_backward_error(backward, forward, 1.0) > 1)
-    forward = smooth_interpolation(forward, wrong_forward)
-    backward = smooth_interpolation(backward, wrong_backward)
-    return _flow_pair(forward, backward, still)
-
-
-def with_inertia(flow: FlowPair, masks: np.ndarray) -> FlowPair:
-    """The flow after `add_inertia`, which changes its arrays; masks bool (T, H, W)."""
-    add_inertia(flow.forward, flow.backward, masks, flow.static)
-    return _flow_pair(flow.forward, flow.backward, flow.static)
+    forward[:] = smooth_interpolation(forward, wrong_forward)
+    backward[:] = smooth_interpolation(backward, wrong_backward)
+    return _flow_pair(forward, backward, flow.static)
 
 
 def under_mask(

@@ -2,8 +2,8 @@
 
 Completion in each pair of frames guesses from the pixels beside the mask, anew in every frame. But what is hidden was
 seen to move before and after. So velocities are carried along themselves, forward and backward in time, and change on
-the way as that of the camera does, however it shakes. The three estimates of each place, from beside it, from the past
-and from the future, are averaged by their precision, as in a two-filter smoother (Fraser and Potter 1969, The Optimum
+the way as those around them do, however the camera shakes. The three estimates of each place, from beside it, the past
+and the future, are averaged by their precision, as in a two-filter smoother (Fraser and Potter 1969, The Optimum
 Linear Smoother as a Combination of Two Optimum Linear Filters). A guess from beside is less precise deep in the mask
 and where the flow around it varies; one that is carried, where the accelerations around it do.
 """
@@ -23,12 +23,19 @@ from vidinpaint.numerics.threads import in_threads
 from vidinpaint.numerics.warping import around
 
 BLOCK = 4  # pixels of the side of a block, which has one velocity
-AROUND = 2.0  # blocks: sigma of the surroundings that tell how motion varies
-MIN_VARIANCE = 1e-3  # pixels squared: of a velocity that was measured, and what each frame adds to it
-OTHER_THING = 0.1  # share of its squared difference from a carried velocity that is added to the variance of a guess
+AROUND = 4.0  # blocks: sigma of the surroundings that tell how motion varies
+MIN_VARIANCE = 5e-4  # pixels squared: of a velocity that was measured, and what each frame adds to it
+OTHER_THING = 0.2  # share of its squared difference from a carried velocity that is added to the variance of a guess
 MIN_COVERED = 0.3  # share of a block at which others arrive; below it, precision falls with that share
 NEGLIGIBLE = 0.02  # pixels: a slope or an acceleration that is as good as none
-LASTING = 2.0  # variance per frame over the cube of the typical acceleration: small ones are mostly errors of the flow
+LASTING = 0.25  # variance per frame over the square of the typical acceleration, most of which is error of the flow
+GUESSED, GUESSED_STAYING = 2.0, 0.2
+"""Variance of a guess over the square of what the typical slope adds up to at its depth. The same under masks that
+stay: these hide a place until what is carried has drifted away, so guesses must count more."""
+OCCLUSION = 6.0
+"""Pixels per frame between a guess and a carried velocity from which on one thing is taken to cover another. Their mean
+would lead traces from one to the other, which a jump of the flow ends."""
+SHARED = 1.0  # pixels per frame squared: an acceleration beside the mask of which what is hidden shares half
 
 
 class _Estimate(NamedTuple):
@@ -45,18 +52,18 @@ class _Guess(NamedTuple):
     depth: np.ndarray
 
     @classmethod
-    def of(cls, flow: np.ndarray, own_depth: np.ndarray, other_depth: np.ndarray) -> "_Guess":
+    def of(cls, flow: np.ndarray, own_depth: np.ndarray, other_depth: np.ndarray, doubt: float) -> "_Guess":
         velocity = block_means(flow, BLOCK)
         depth = (own_depth + warped(other_depth, velocity / BLOCK)) / 2
         slopes = (lengths(cv2.Sobel(velocity, -1, x, 1 - x, scale=1 / 8)) for x in (0, 1))
         slope = _typical(np.hypot(*slopes), depth < 0.5)
-        return cls(_Estimate(velocity, 1 / (MIN_VARIANCE + (slope * depth) ** 2)), depth)
+        return cls(_Estimate(velocity, 1 / (MIN_VARIANCE + doubt * (slope * depth) ** 2)), depth)
 
 
 class _Acceleration(NamedTuple):
-    """In a frame, the same in both directions of time: of the camera, float32 (2,); variance of the rest, (h, w)."""
+    """In a frame, the same in both directions of time: the expected one, float32 (h, w, 2), and its variance."""
 
-    camera: np.ndarray
+    mean: np.ndarray
     variance: np.ndarray
 
     @classmethod
@@ -65,21 +72,25 @@ class _Acceleration(NamedTuple):
         measured = forward.estimate.velocity + backward.estimate.velocity
         known = np.maximum(forward.depth, backward.depth) < 0.5
         camera = np.median(measured[known], 0) if known.any() else np.zeros(2, np.float32)
-        return cls(camera, MIN_VARIANCE + LASTING * _typical(lengths(measured - camera), known) ** 3)
+        own = measured - camera
+        mean = camera + local_mean(own / (1 + (lengths(own) / SHARED) ** 2)[..., None], known, AROUND)
+        return cls(mean, MIN_VARIANCE + LASTING * _typical(lengths(measured - mean), known) ** 2)
 
 
-def add_inertia(forward: np.ndarray, backward: np.ndarray, masks: np.ndarray, still: np.ndarray) -> None:
+def add_inertia(
+    forward: np.ndarray, backward: np.ndarray, masks: np.ndarray, still: np.ndarray, follows: bool = True
+) -> None:
     """Improve completed flow, both float32 (T - 1, H, W, 2) as in `FlowPair`, in place, where it is hidden.
 
     masks bool (T, H, W), True = unknown; still bool (T - 1,): pairs between which nothing moves, such as repeated
-    frames. Their flow stays, and motion goes on after them.
+    frames. Their flow stays, and motion goes on after them. follows: whether the masks move. Default: True
     """
     pairs = np.flatnonzero(~still).tolist()
     if len(pairs) < 2:
         return
-    depth = in_threads(_depth, masks)
-    ahead = in_threads(lambda t: _Guess.of(forward[t], depth[t], depth[t + 1]), pairs)
-    behind = in_threads(lambda t: _Guess.of(backward[t], depth[t + 1], depth[t]), pairs)
+    depth, doubt = in_threads(_depth, masks), GUESSED if follows else GUESSED_STAYING
+    ahead = in_threads(lambda t: _Guess.of(forward[t], depth[t], depth[t + 1], doubt), pairs)
+    behind = in_threads(lambda t: _Guess.of(backward[t], depth[t + 1], depth[t], doubt), pairs)
     changes = in_threads(lambda both: _Acceleration.of(*both), zip(behind, ahead[1:]))
     ways = (ahead, changes), (behind[::-1], changes[::-1])
     (leaving, arrived), (leaving_back, arrived_back) = in_threads(lambda way: _carried(*way), ways)
@@ -108,7 +119,7 @@ def _carried(guesses: Sequence[_Guess], changes: Sequence[_Acceleration]) -> tup
         velocity, precision = _moved(_combined(leaving[-1], guess))
         arrived.append(_Estimate(-velocity, precision))
         if change:
-            leaving.append(_Estimate(velocity + change.camera, precision / (1 + precision * change.variance)))
+            leaving.append(_Estimate(velocity + change.mean, precision / (1 + precision * change.variance)))
     return leaving, arrived
 
 
@@ -136,7 +147,10 @@ def _correct(flow: np.ndarray, guess: _Guess, *others: _Estimate) -> None:
     """Draw the hidden part of one field (H, W, 2) towards the weighted mean of all estimates."""
     own = guess.estimate
     weight = np.minimum(guess.depth, 1) / (own.precision + sum(other.precision for other in others))
-    change = np.sum([(weight * other.precision)[..., None] * (other.velocity - own.velocity) for other in others], 0)
+    change = np.zeros_like(own.velocity)
+    for other in others:
+        difference = other.velocity - own.velocity
+        change += (weight * other.precision / (1 + (lengths(difference) / OCCLUSION) ** 4))[..., None] * difference
     flow += cv2.resize(change, None, fx=BLOCK, fy=BLOCK)[: flow.shape[0], : flow.shape[1]]
 
 

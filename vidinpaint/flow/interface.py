@@ -33,6 +33,10 @@ class FlowMethod(Settings, ABC):
         """
         return self.estimate(np.stack(in_threads(lambda t: push_pull(frames[t], ~masks[t]), range(len(masks)))), wanted)
 
+    def improve(self, frames: np.ndarray, forward: np.ndarray, backward: np.ndarray, wanted: np.ndarray) -> None:
+        """As `estimate`, from a guess of both flows, which is changed in place. By default the guess is not used."""
+        forward[:], backward[:] = self.estimate(frames, wanted)
+
     def for_downscaled(self, times: int) -> "FlowMethod":
         """The method for frames halved `times` times, with settings that keep its flow as exact as possible there."""
         return self

@@ -11,69 +11,78 @@ import cv2
 import numpy as np
 
 from vidinpaint.numerics.kernels import vector_inner, vector_kernel
-from vidinpaint.numerics.laplace import push_pull
 
 PATCH = 8  # pixels of a side
 AREA = PATCH * PATCH
 STEPS = 4  # of Gauss-Newton, at most, in each of two passes
-MIN_KNOWN = np.float32(6)  # pixels of a patch that both frames must show
+MIN_KNOWN = np.float32(16)  # pixels of a patch that both frames must show
+DAMPING = np.float32(200)  # added to the sums of squared slopes: a plain patch does not slide away with its noise
 SAME, CONVERGED = np.float32(0.1), np.float32(0.01)  # pixels: a neighbour's motion not worth trying; a last step
 UNCOMPARED = np.float32(10)  # grey levels: the difference that is assumed where a pixel moves under a mask
 ONE = np.float32(1)
+RUN = np.dtype([("pixels", np.float32, PATCH)])  # one row of a patch, which is copied as one item
+GREY, KNOWN, ACROSS, DOWN, MOVED_KNOWN, MOVED_LEFT, MOVED_RIGHT = range(7)
+"""The planes of `_Patches`: of a patch in the first picture; and in the second one, at two neighbouring columns."""
 
 
-class Strips(NamedTuple):
-    """A picture with a border of PATCH unknown pixels, laid out so that the pixels of any patch follow one another.
+class _Patches(NamedTuple):
+    """Room for the patches that are compared. Their pixels follow one another, as vector instructions need it.
 
-    Each is float32 (columns, rows * PATCH): [x, y * PATCH + i] holds the pixel in row y and column x + i. Loops over
-    such patches are compiled to vector instructions.
+    pixels float32 (planes, (PATCH + 1) * PATCH), and the same memory as runs, RUN (planes, PATCH + 1).
     """
 
-    grey: np.ndarray
-    known: np.ndarray
-    across: np.ndarray
-    down: np.ndarray
-
-    @classmethod
-    def of(cls, grey: np.ndarray, known: np.ndarray) -> "Strips":
-        """grey float32 (H, W) in 0..255; known float32 (H, W), 1 or 0."""
-        slopes = (cv2.Sobel(grey, -1, x, 1 - x, scale=1 / 8, borderType=cv2.BORDER_REPLICATE) for x in (1, 0))
-        others = (_strips(each, cv2.BORDER_CONSTANT) for each in (known, *slopes))
-        return cls(_strips(grey, cv2.BORDER_REPLICATE), *others)
+    pixels: np.ndarray
+    runs: np.ndarray
 
 
-def _strips(picture: np.ndarray, border: int) -> np.ndarray:
-    padded = cv2.copyMakeBorder(picture, PATCH, PATCH + 1, PATCH, PATCH + 1, border)
-    rows, columns = padded.shape
-    # a run of PATCH pixels is one item, and is copied as one
-    runs = np.ndarray((columns - PATCH + 1, rows), f"V{4 * PATCH}", padded, strides=(4, 4 * columns))
-    return runs.copy().view(np.float32)
+def runs_of(grey: np.ndarray, known: np.ndarray) -> np.ndarray:
+    """RUN (4, rows, columns): what begins at each pixel, in the planes GREY to DOWN, with a border of PATCH pixels.
+
+    grey float32 (H, W) in 0..255; known float32 (H, W), 1 or 0.
+    """
+    planes = np.empty((4, grey.shape[0] + 2 * PATCH + 1, grey.shape[1] + 2 * PATCH + 1), np.float32)
+    cv2.copyMakeBorder(grey, PATCH, PATCH + 1, PATCH, PATCH + 1, cv2.BORDER_REPLICATE, planes[GREY])
+    cv2.copyMakeBorder(known, PATCH, PATCH + 1, PATCH, PATCH + 1, cv2.BORDER_CONSTANT, planes[KNOWN])
+    cv2.Sobel(planes[GREY], -1, 1, 0, planes[ACROSS], scale=1 / 8)
+    cv2.Sobel(planes[GREY], -1, 0, 1, planes[DOWN], scale=1 / 8)
+    return np.ndarray(planes[..., PATCH - 1 :].shape, RUN, planes, strides=planes.strides)
 
 
-def searched(first: Strips, second: Strips, guess: np.ndarray, stride: int) -> np.ndarray:
-    """Flow float32 (H, W, 2) from `first` to `second`, from a guess of it, by patches `stride` pixels apart.
+def searched(
+    first: np.ndarray, second: np.ndarray, guess: np.ndarray, stride: int, where: np.ndarray
+) -> tuple[np.ndarray, np.ndarray]:
+    """What to add to a guess of the flow from `first` to `second`, both float32 (H, W, 2); and where that is known.
 
-    Where no patch can be compared, it is interpolated; if none can, it is the guess. H and W are at least PATCH.
+    first, second  see `runs_of`; H and W are at least PATCH
+    stride         pixels between the patches
+    where          bool (H, W): the pixels whose flow is improved; the change of the others is known to be zero
     """
     height, width = guess.shape[:2]
     ys, xs = (np.minimum(np.arange(0, side - PATCH + stride, stride), side - PATCH) for side in (height, width))
-    motion = guess[ys + PATCH // 2, xs[:, None] + PATCH // 2]
-    compared = np.zeros(motion.shape[:2], np.float32)
-    _search(first, second, xs, ys, motion, compared)
-    sums = np.zeros((3, height, width), np.float32)
-    _spread(first, second, xs, ys, motion, compared, np.empty((3, height * PATCH), np.float32), sums)
-    covered = sums[2] > 0
-    return push_pull(cv2.merge(list(sums[:2] / (sums[2] + 1e-9))), covered) if covered.any() else guess
+    motion, wanted = (each.take(ys + PATCH // 2, 0).take(xs + PATCH // 2, 1) for each in (guess, where))
+    compared, room = wanted.astype(np.float32), np.empty((MOVED_RIGHT + 1, AREA + PATCH), np.float32)
+    patches, sums = _Patches(room, room.view(RUN)), np.zeros((height, width, 3), np.float32)
+    _search(first, second, xs, ys, patches, motion, compared)
+    _spread(first, second, xs, ys, patches, motion, compared, np.empty(AREA, np.float32), sums)
+    change, known = np.zeros((height, width, 2), np.float32), ~where
+    _write_change(sums, np.ascontiguousarray(guess), change, known)
+    return change, known
 
 
 @vector_kernel
-def _search(first, second, xs, ys, motion, compared):  # type: ignore[no-untyped-def]
-    """Improve the motion (columns, rows, 2) of the patches at xs, ys; compared (columns, rows): their known pixels."""
-    columns, rows = compared.shape
+def _search(first, second, xs, ys, patches, motion, compared):  # type: ignore[no-untyped-def]
+    """Improve the motion (rows, columns, 2) of the patches at xs, ys.
+
+    compared (rows, columns): 0 for those that are left out; for the others, their known pixels are written
+    """
+    rows, columns = compared.shape
     for step in (1, -1):
         for entry in range(columns * rows):
-            i, j = divmod(entry if step > 0 else columns * rows - 1 - entry, rows)
-            u, v = motion[i, j]
+            j, i = divmod(entry if step > 0 else columns * rows - 1 - entry, columns)
+            if compared[j, i] == 0:
+                continue
+            _fetch_own(first, xs[i], ys[j], patches.runs)
+            u, v = motion[j, i]
             least, count, change_u, change_v = np.float32(np.inf), np.float32(0), ONE, ONE
             for trial in range(3 + STEPS):
                 new_u, new_v = u, v
@@ -85,74 +94,92 @@ def _search(first, second, xs, ys, motion, compared):  # type: ignore[no-untyped
                     column, row = (i - step, j) if trial == 1 else (i, j - step)
                     if not (0 <= column < columns and 0 <= row < rows):
                         continue
-                    new_u, new_v = motion[column, row]
+                    new_u, new_v = motion[row, column]
                     if abs(new_u - u) + abs(new_v - v) < SAME:
                         continue
-                known, cost, next_u, next_v = _compare(first, second, xs[i], ys[j], new_u, new_v)
+                fractions = _fetch_moved(second, xs[i], ys[j], new_u, new_v, patches.runs)
+                known, cost, next_u, next_v = _compare(patches.pixels, fractions)
                 if known >= MIN_KNOWN and cost < least:
                     u, v, least, count, change_u, change_v = new_u, new_v, cost, known, next_u, next_v
                 elif trial not in (1, 2):
                     break
-            motion[i, j, 0], motion[i, j, 1], compared[i, j] = u, v, count
+            motion[j, i, 0], motion[j, i, 1], compared[j, i] = u, v, count
 
 
 @vector_inner
-def _compare(first, second, x, y, u, v):  # type: ignore[no-untyped-def]
-    """Of a patch moved by (u, v): the pixels compared, the variance of their differences, and the Gauss-Newton step."""
-    place = _place(second, x, y, u, v)
-    column, start = x + PATCH, np.uint64((y + PATCH) * PATCH)
+def _compare(pixels, fractions):  # type: ignore[no-untyped-def]
+    """Of two patches: the pixels compared, the variance of their differences, and the Gauss-Newton step."""
     n = d = dd = p = q = pp = pq = qq = dp = dq = np.float32(0)  # sums of differences d and of slopes p, q
     for k in range(np.uint64(AREA)):
-        grey, known = _sample(second, place, k)
-        known *= first.known[column, start + k]
-        difference = known * (grey - first.grey[column, start + k])
-        across, down = known * first.across[column, start + k], known * first.down[column, start + k]
+        known = pixels[KNOWN, k] * pixels[MOVED_KNOWN, k]
+        difference = known * _difference(pixels, fractions, k)
+        across, down = known * pixels[ACROSS, k], known * pixels[DOWN, k]
         n, d, dd, p, q = n + known, d + difference, dd + difference * difference, p + across, q + down
         pp, pq, qq = pp + across * across, pq + across * down, qq + down * down
         dp, dq = dp + difference * across, dq + difference * down
     each = ONE / max(n, ONE)
-    pp, pq, qq = pp - p * p * each + ONE, pq - p * q * each, qq - q * q * each + ONE
+    pp, pq, qq = pp - p * p * each + DAMPING, pq - p * q * each, qq - q * q * each + DAMPING
     dp, dq, determinant = dp - d * p * each, dq - d * q * each, pp * qq - pq * pq
     return n, (dd - d * d * each) * each, (qq * dp - pq * dq) / determinant, (pp * dq - pq * dp) / determinant
 
 
 @vector_kernel
-def _spread(first, second, xs, ys, motion, compared, strip, sums):  # type: ignore[no-untyped-def]
-    """Add the patches' weighted u, v and weights to sums (3, H, W); strip (3, H * PATCH): room for one column."""
-    for i, x in enumerate(xs):
-        strip[:] = 0
-        for j, y in enumerate(ys):
-            u, v = motion[i, j]
-            place = _place(second, x, y, u, v)
-            start, inside, share = np.uint64((y + PATCH) * PATCH), np.uint64(y * PATCH), compared[i, j]
+def _spread(first, second, xs, ys, patches, motion, compared, weights, sums):  # type: ignore[no-untyped-def]
+    """Add the patches' weighted u, v and weights to sums (H, W, 3); weights (AREA,): room for those of one."""
+    pixels = patches.pixels
+    for j, y in enumerate(ys):
+        for i, x in enumerate(xs):
+            (u, v), share = motion[j, i], compared[j, i]
+            if share == 0:
+                continue
+            _fetch_own(first, x, y, patches.runs)
+            fractions = _fetch_moved(second, x, y, u, v, patches.runs)
             for k in range(np.uint64(AREA)):
-                grey, known = _sample(second, place, k)
-                difference = known * abs(grey - first.grey[x + PATCH, start + k]) + (ONE - known) * UNCOMPARED
-                weight = share * first.known[x + PATCH, start + k] / max(difference, ONE)
-                strip[0, inside + k] += weight * u
-                strip[1, inside + k] += weight * v
-                strip[2, inside + k] += weight
-        for c in range(3):
-            for y in range(sums.shape[1]):
-                for k in range(PATCH):
-                    sums[c, y, np.uint64(x + k)] += strip[c, y * PATCH + k]
+                known = pixels[MOVED_KNOWN, k]
+                difference = known * abs(_difference(pixels, fractions, k)) + (ONE - known) * UNCOMPARED
+                weights[k] = share * pixels[KNOWN, k] / max(difference, ONE)
+            for row in range(PATCH):
+                for column in range(PATCH):
+                    weight, total = weights[row * PATCH + column], sums[np.uint64(y + row), np.uint64(x + column)]
+                    total[0], total[1], total[2] = total[0] + weight * u, total[1] + weight * v, total[2] + weight
+
+
+@vector_kernel
+def _write_change(sums, guess, change, known):  # type: ignore[no-untyped-def]
+    """Where it is not known yet, and patches tell it: how far their mean motion is from the guess."""
+    for y in range(known.shape[0]):
+        for x in range(known.shape[1]):
+            if not known[y, x] and sums[y, x, 2] > 0:
+                known[y, x] = True
+                for c in range(2):
+                    change[y, x, c] = sums[y, x, c] / sums[y, x, 2] - guess[y, x, c]
 
 
 @vector_inner
-def _place(strips, x, y, u, v):  # type: ignore[no-untyped-def]
-    """Where a moved patch lies, within the border: its strip, its first entry, and the fractions across and down."""
-    columns, entries = strips.grey.shape
+def _fetch_own(picture, x, y, runs):  # type: ignore[no-untyped-def]
+    for plane in range(DOWN + 1):
+        for row in range(PATCH):
+            runs[plane, row] = picture[plane, np.uint64(y + PATCH + row), np.uint64(x + PATCH)]
+
+
+@vector_inner
+def _fetch_moved(picture, x, y, u, v, runs):  # type: ignore[no-untyped-def]
+    """Copy the pixels around a moved patch, within the border; returns the fractions of its place across and down."""
+    _, rows, columns = picture.shape
     at_x = min(max(np.float32(x + PATCH) + u, np.float32(0)), np.float32(columns - 2))
-    at_y = min(max(np.float32(y + PATCH) + v, np.float32(0)), np.float32(entries // PATCH - PATCH - 1))
-    column, row = int(at_x), int(at_y)
-    return column, np.uint64(row * PATCH), at_x - np.float32(column), at_y - np.float32(row)
+    at_y = min(max(np.float32(y + PATCH) + v, np.float32(0)), np.float32(rows - PATCH - 1))
+    left, top = int(at_x), int(at_y)
+    for row in range(PATCH + 1):
+        runs[MOVED_KNOWN, row] = picture[KNOWN, np.uint64(top + row), np.uint64(left)]
+        runs[MOVED_LEFT, row] = picture[GREY, np.uint64(top + row), np.uint64(left)]
+        runs[MOVED_RIGHT, row] = picture[GREY, np.uint64(top + row), np.uint64(left + 1)]
+    return at_x - np.float32(left), at_y - np.float32(top)
 
 
 @vector_inner
-def _sample(strips, place, k):  # type: ignore[no-untyped-def]
-    """The grey level of pixel k of a moved patch, interpolated bilinearly; and whether it is known."""
-    column, start, right, lower = place
-    grey, above, below = strips.grey, start + k, start + k + np.uint64(PATCH)
-    top = grey[column, above] + right * (grey[column + 1, above] - grey[column, above])
-    bottom = grey[column, below] + right * (grey[column + 1, below] - grey[column, below])
-    return top + lower * (bottom - top), strips.known[column, above]
+def _difference(pixels, fractions, k):  # type: ignore[no-untyped-def]
+    """By how much pixel k of the moved patch, interpolated bilinearly, is brighter than that of the first."""
+    (right, lower), below = fractions, k + np.uint64(PATCH)
+    top = pixels[MOVED_LEFT, k] + right * (pixels[MOVED_RIGHT, k] - pixels[MOVED_LEFT, k])
+    bottom = pixels[MOVED_LEFT, below] + right * (pixels[MOVED_RIGHT, below] - pixels[MOVED_LEFT, below])
+    return top + lower * (bottom - top) - pixels[GREY, k]

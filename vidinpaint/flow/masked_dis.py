@@ -14,15 +14,19 @@ import numpy as np
 
 from vidinpaint.core.settings import setting
 from vidinpaint.flow.interface import FlowMethod
-from vidinpaint.flow.inverse_search import PATCH, Strips, searched
+from vidinpaint.flow.inverse_search import PATCH, runs_of, searched
 from vidinpaint.flow.masked_refinement import refined_where_known
 from vidinpaint.numerics.laplace import push_pull
-from vidinpaint.numerics.morphology import bounding_box
+from vidinpaint.numerics.morphology import bounding_box, dilate
 from vidinpaint.numerics.threads import in_threads
 
 MIN_KNOWN = 0.3  # share of a downscaled pixel that must be known
 COARSEST = 32  # pixels of the longer side, about
-AROUND = 32  # pixels around the masks that are matched at full size
+AROUND, FINE_STRIDE = 20, 5  # pixels around the masks that are matched at full size, and between the patches there
+SMALL = 20_000
+"""Pixels of a box up to which the full size gets dense patches and variational refinement like any level. That helps
+across strokes and small masks; around larger ones it took more time than sparse patches alone, and gained nothing."""
+BLUR = 0.6  # pixels: sigma before each halving; what it leaves of finer texture would seem to move otherwise
 
 
 class _Level(NamedTuple):
@@ -40,8 +44,8 @@ class MaskedDis(FlowMethod):
     stride: int = setting(3, "Distance between the patches that are matched.", low=1, high=PATCH - 1, unit="pixels")
     rounds: int = setting(5, "Rounds of variational refinement on each level.", low=0, high=50)
     full_size: int = setting(
-        60_000,
-        "Largest area around the masks that is matched at full size too, if `finest` is 1.",
+        200_000,
+        "Largest ring around the masks that is matched at full size too, if `finest` is 1.",
         low=0,
         unit="pixels",
     )
@@ -71,11 +75,25 @@ class MaskedDis(FlowMethod):
         def both_ways(pair: int) -> None:
             flows = self._between(pyramids[pair], pyramids[pair + 1])
             forward[pair], backward[pair] = (_resized(flow, masks.shape[1:]) for flow in flows)
-            if self.finest == 1:
+            if self.finest == 1 and self.full_size:
                 self._refine_near(frames[pair : pair + 2], masks[pair : pair + 2], (forward[pair], backward[pair]))
 
         in_threads(both_ways, pairs)
         return forward, backward
+
+    def improve(self, frames: np.ndarray, forward: np.ndarray, backward: np.ndarray, wanted: np.ndarray) -> None:
+        """See `FlowMethod`. On the finest level alone; what is finer still in the guess stays."""
+        nothing = np.zeros(frames.shape[1:3], bool)
+        levels = in_threads(lambda frame: next(_levels(frame, nothing, self.finest)), frames)
+
+        def both_ways(pair: int) -> None:
+            flows = forward[pair], backward[pair]
+            guesses = [_resized(flow, levels[0].grey.shape) for flow in flows]
+            improved = _improved(levels[pair : pair + 2], guesses, self.stride, self.rounds)
+            for flow, guess, better in zip(flows, guesses, improved):
+                flow += _resized(better - guess, nothing.shape)
+
+        in_threads(both_ways, np.flatnonzero(wanted).tolist())
 
     def _between(self, first: list[_Level], second: list[_Level]) -> list[np.ndarray]:
         """Flow forward and backward, of the size of the finest level."""
@@ -87,30 +105,37 @@ class MaskedDis(FlowMethod):
         return flows
 
     def _refine_near(self, frames: np.ndarray, masks: np.ndarray, flows: Sequence[np.ndarray]) -> None:
-        """Improve both flows between two frames around their masks, at full size and in place."""
-        box, size = bounding_box(masks[0] | masks[1]), masks.shape[:0:-1]
-        if not box:
+        """Improve both flows between two frames around their masks, at full size and in place.
+
+        Under the masks only the change is interpolated: the edges of motion stay as the pyramid has continued them.
+        """
+        near = dilate(masks[0] | masks[1], AROUND)
+        box = bounding_box(near)
+        if not box or not 0 < np.count_nonzero(near & ~masks[0]) <= self.full_size:
             return
-        near = box.expanded(AROUND, AROUND, *size)
-        fastest = int(max(np.abs(flow[near.slices]).max() for flow in flows))
-        seen = near.expanded(fastest, fastest, *size)
-        if seen.area > self.full_size or min(seen.width, seen.height) < PATCH:
+        fastest = int(max(cv2.norm(flow[box.slices], cv2.NORM_INF) for flow in flows))
+        seen = box.expanded(fastest, fastest, *near.shape[::-1]).slices
+        if min(near[seen].shape) < PATCH:
             return
-        levels = [next(_levels(frame[seen.slices], mask[seen.slices], 0)) for frame, mask in zip(frames, masks)]
-        improved = _improved(levels, [flow[seen.slices] for flow in flows], self.stride + 1, self.rounds)
-        inside = replace(near, x=near.x - seen.x, y=near.y - seen.y)
-        for flow, better in zip(flows, improved):
-            flow[near.slices] = better[inside.slices]
+        levels = [next(_levels(frame[seen], mask[seen], 0)) for frame, mask in zip(frames, masks)]
+        pictures, is_small = [runs_of(*level) for level in levels], near[seen].size <= SMALL
+        stride = self.stride if is_small else max(self.stride, FINE_STRIDE)
+        for way, flow in enumerate(flows):
+            flow[seen] += push_pull(*searched(pictures[way], pictures[1 - way], flow[seen], stride, near[seen]))
+            if is_small:
+                flow[seen] = _smoothed(levels[way], levels[1 - way], flow[seen], self.rounds)
 
 
 def _improved(levels: Sequence[_Level], flows: list[np.ndarray], stride: int, rounds: int) -> list[np.ndarray]:
     """Flow forward and backward between one level of two frames, from guesses of it."""
-    strips = [Strips.of(*level) for level in levels]
-    flows = [searched(strips[way], strips[1 - way], flow, stride) for way, flow in enumerate(flows)]
-    return [
-        refined_where_known(one.grey, other.grey, one.known, other.known, flow, rounds)
-        for one, other, flow in zip(levels, levels[::-1], flows)
-    ]
+    pictures, everywhere = [runs_of(*level) for level in levels], np.ones(levels[0].grey.shape, bool)
+    found = [searched(pictures[way], pictures[1 - way], flow, stride, everywhere) for way, flow in enumerate(flows)]
+    flows = [push_pull(flow + change, known) if known.any() else flow for flow, (change, known) in zip(flows, found)]
+    return [_smoothed(levels[way], levels[1 - way], flow, rounds) for way, flow in enumerate(flows)]
+
+
+def _smoothed(one: _Level, other: _Level, flow: np.ndarray, rounds: int) -> np.ndarray:
+    return refined_where_known(one.grey, other.grey, one.known, other.known, flow, rounds)
 
 
 def _levels(frame: np.ndarray, mask: np.ndarray, finest: int) -> Iterator[_Level]:
@@ -121,7 +146,9 @@ def _levels(frame: np.ndarray, mask: np.ndarray, finest: int) -> Iterator[_Level
     share = (~mask).astype(np.float32)
     for halvings in range(finest, max(finest, coarsest) + 1):
         size = max(PATCH, width >> halvings), max(PATCH, height >> halvings)
-        grey, share = (cv2.resize(each, size, interpolation=cv2.INTER_AREA) for each in (grey, share))
+        if size != grey.shape[::-1]:
+            blurred = (cv2.GaussianBlur(each, (3, 3), BLUR) for each in (grey, share))
+            grey, share = (cv2.resize(each, size, interpolation=cv2.INTER_AREA) for each in blurred)
         known = share > MIN_KNOWN
         mean = push_pull((grey / np.maximum(share, MIN_KNOWN))[..., None], known)[..., 0]
         yield _Level(mean, known.astype(np.float32))

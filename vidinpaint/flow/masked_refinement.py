@@ -16,6 +16,7 @@ SMOOTHNESS, GREY, GRADIENT = np.float32(20), np.float32(5), np.float32(10)  # we
 SWEEPS = 10  # of relaxation, in each round; an even number
 OMEGA = np.float32(1.6)  # of over-relaxation
 FLAT, TINY = np.float32(0.01), np.float32(1e-6)  # added to squared gradients, and under square roots
+SLOPING = np.float32(3e-4)  # squared slope of the flow up to which it is continued evenly, and not in steps
 CROSS = cv2.getStructuringElement(cv2.MORPH_CROSS, (3, 3))
 ONE = np.float32(1)
 BORDER = 2  # pixels, as far as second derivatives reach
@@ -75,7 +76,7 @@ def _weigh_links(inside, u, v, right, below, row):  # type: ignore[no-untyped-de
     for k in range(row, np.uint64(len(u)) - row):
         a, b = k + np.uint64(1), k + row
         across, down = (u[a] - u[k]) ** 2 + (v[a] - v[k]) ** 2, (u[b] - u[k]) ** 2 + (v[b] - v[k]) ** 2
-        weight = SMOOTHNESS * inside[k] / np.sqrt(inside[a] * across + inside[b] * down + TINY)
+        weight = SMOOTHNESS * inside[k] / np.sqrt(inside[a] * across + inside[b] * down + SLOPING)
         right[k], below[k] = weight * inside[a], weight * inside[b]
 
 

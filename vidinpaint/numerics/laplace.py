@@ -93,6 +93,15 @@ def _halve(values, unknown, half, hidden):  # type: ignore[no-untyped-def]
     H, W, C = values.shape
     for j in range(half.shape[0]):
         for i in range(half.shape[1]):
+            top, left, bottom, right = np.uint64(2 * j), np.uint64(2 * i), np.uint64(2 * j + 1), np.uint64(2 * i + 1)
+            if 2 * j + 1 < H and 2 * i + 1 < W and not (
+                unknown[top, left] | unknown[top, right] | unknown[bottom, left] | unknown[bottom, right]
+            ):  # fmt: skip
+                hidden[j, i] = False  # most blocks, which need no counting
+                for c in range(C):
+                    upper = values[top, left, c] + values[top, right, c]
+                    half[j, i, c] = np.float32(0.25) * (upper + values[bottom, left, c] + values[bottom, right, c])
+                continue
             count = 0
             for y in range(np.uint64(2 * j), np.uint64(min(2 * j + 2, H))):
                 for x in range(np.uint64(2 * i), np.uint64(min(2 * i + 2, W))):

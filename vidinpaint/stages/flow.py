@@ -16,7 +16,7 @@ from vidinpaint.core.settings import Settings, Table, setting
 from vidinpaint.core.window import Box
 from vidinpaint.flow.automatic import best_method
 from vidinpaint.flow.downscaling import LONGEST, downscaled, downscaling_steps
-from vidinpaint.flow.estimate import Guess, continued_flow, first_flow, refined_flow, with_inertia
+from vidinpaint.flow.estimate import Guess, continued_flow, first_flow, refined_flow
 from vidinpaint.flow.interface import FlowMethod
 from vidinpaint.flow.learned_completion import LearnedCompletion
 from vidinpaint.flow.local_cuts import with_local_cuts
@@ -120,15 +120,8 @@ class EstimateFlow(Settings):
             return flow
         if not passes:  # beside an object, a draft still shows its soft edge and its shadow
             passes = 2 if not (outlined and method.completes) and needs_second_pass(flow, mask, follows) else 1
-        if follows and not outlined:  # else it gains nothing, or carries the motion of the object's soft edge
-            flow = with_inertia(flow, mask)
-        for _ in range(passes - 1):
-            static = flow.static
-            if static.all():
-                break
-            draft = _draft(frames, mask, flow)
-            del flow  # large, and no longer needed
-            flow = refined_flow(method, draft, mask, static)
+        for _ in range(0 if flow.static.all() else passes - 1):
+            flow = refined_flow(method, _draft(frames, mask, flow), mask, flow)
         return flow
 
     def _initial_guess(self) -> Guess | None:

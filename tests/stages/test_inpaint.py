@@ -100,12 +100,17 @@ def test_pixels_synthesised_in_reference_frames_count_as_synthesised() -> None:
 
 
 def test_without_reference_frames_pixels_are_synthesised_in_the_window() -> None:
-    result = inpainted(Inpaint(method="harmonic"), 8, [])
+    result = inpainted(Inpaint(method="harmonic"), 8, [], more=3)
     unfilled = MASK.copy()
     unfilled[:, :32] = False
     assert (result.source[:, unfilled] == Source.SYNTHESISED).all()
     assert (result.source[:, MASK & ~unfilled] == Source.PROPAGATED).all()
     assert np.allclose(result.pixels, inpaint_array(Harmonic(), SCENE, unfilled), atol=1e-3)
+
+
+def test_what_a_window_has_propagated_surrounds_what_is_synthesised() -> None:
+    result = inpainted(Inpaint(), 8, [ShotFrame.of(1, SCENE, MASK)])
+    assert np.allclose(result.pixels, inpaint_array(Telea(), SCENE, MASK & (np.arange(W) >= 32)), atol=1e-3)
 
 
 def test_an_inpainter_for_videos_gets_all_frames() -> None:

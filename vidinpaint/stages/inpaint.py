@@ -35,6 +35,9 @@ from vidinpaint.video.pixels.colour import rgb_from_planes
 MIN_UNFILLED, MIN_UNFILLED_THIN = 0.04, 0.15
 """Share of the inpainted pixels, and the same of letters and other thin masks, below which reference frames are not
 worth their cost."""
+HARDLY_FOUND = 0.9
+"""Unfilled share from which on a window knows no more than the reference frames, which take patches from whole
+frames. Below it, what they synthesise would not meet what the window has propagated, and the seam would become fog."""
 MIN_EXTENDED = 1.01  # times the pixels of the masks
 PATCHES, MOVING_PATCHES = "patchmatch", "video_patchmatch"
 MAX_MOVING = 1_000_000  # pixels of all frames of a crop whose motion is synthesised; a core takes two minutes
@@ -90,8 +93,8 @@ class Inpaint(UsesInpainters):
         many = np.count_nonzero(unknown) > (MIN_UNFILLED_THIN if is_thin else MIN_UNFILLED) * inpainted
         owned = clip.cut(window.start, window.stop)
         synthesise = image_synthesis(self.method, self.options, self.detail, self.curation)
-        is_object = mask_fit.follows or follows_object(mask)  # a mask that stays gets its patches from the whole frame
-        if many and _has_shot_alone(window, plan) and (is_object or _is_extended(mask, masks, window)):
+        uncovers = mask_fit.follows or follows_object(mask) or np.count_nonzero(unknown) < HARDLY_FOUND * inpainted
+        if many and _has_shot_alone(window, plan) and (uncovers or _is_extended(mask, masks, window)):
             reference_frames.leave_to_window(dict(enumerate(mask, window.read_start)))
             synthesise = reference_frames.synthesise
         key_frames = _KeyFrames(owned, mask[window.owned], crop, reference_frames if many else None, synthesise)

@@ -6,7 +6,7 @@ import pytest
 import vidinpaint
 from tests.scenes import box_masks, pan
 from vidinpaint.numerics.morphology import dilate
-from vidinpaint.propagation.shadows.darkened import lying_under, shadows, thinnest_shadows
+from vidinpaint.propagation.shadows.darkened import lying_under, mistaken_shadows, shadows, thinnest_shadows
 from vidinpaint.propagation.shadows.same_colour import of_same_colour
 
 T, H, W = 12, 120, 160
@@ -219,3 +219,22 @@ def test_a_shadow_goes_although_the_ground_under_it_seems_to_pass_by(monkeypatch
     monkeypatch.setattr("vidinpaint.stages.shadows.passing_by", lambda _, hidden: ramp & ~hidden)
     result = vidinpaint.inpaint(frames, masks, shadows=True)
     assert np.abs(result[shadow].astype(int) - truth[shadow]).mean() < 10
+
+
+def test_a_shadow_does_not_blink_where_it_touches_what_passes_by(monkeypatch: pytest.MonkeyPatch) -> None:
+    frames, masks, truth = moving_object()
+    shadow, joined = (frames != truth).any(-1) & ~masks, NOTHING.copy()
+    frames[shadow] //= 3  # as dark as under a car
+    joined[6] = dilate(masks[6] | shadow[6], 6)
+    monkeypatch.setattr("vidinpaint.stages.shadows.apart", lambda _, hidden: joined & ~hidden)
+    monkeypatch.setattr("vidinpaint.stages.shadows.shadow_gain", lambda *_: None)
+    result = vidinpaint.inpaint(frames, masks, shadows=True)
+    assert np.abs(result.astype(int) - truth)[6][shadow[6]].mean() < 10
+
+
+def test_somebody_who_steps_into_the_shadow_is_not_taken_for_it() -> None:
+    frames, walker = np.where(SHADOW[..., None], np.float32(0.5) * GROUND, GROUND), NOTHING.copy()
+    walker[6, 40:76, 92:104] = True
+    assert mistaken_shadows(frames, MASKS, SHADOW & ~walker, walker)[walker & SHADOW].all()
+    frames[walker] = 0.6, 0.0, 0.0
+    assert not mistaken_shadows(frames, MASKS, SHADOW & ~walker, walker).any()

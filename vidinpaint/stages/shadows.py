@@ -20,7 +20,7 @@ from vidinpaint.numerics.threads import in_threads, one_opencv_thread
 from vidinpaint.propagation.exposure import Levels
 from vidinpaint.propagation.propagate import STRICT, propagate_once
 from vidinpaint.propagation.resting import propagate_at_rest
-from vidinpaint.propagation.shadows.darkened import lying_under, shadows, thinnest_shadows
+from vidinpaint.propagation.shadows.darkened import lying_under, mistaken_shadows, shadows, thinnest_shadows
 from vidinpaint.propagation.shadows.gain import shadow_gain
 from vidinpaint.propagation.shadows.lifting import lifted_share
 from vidinpaint.propagation.shadows.same_colour import of_same_colour
@@ -183,7 +183,9 @@ def _found(
         if np.count_nonzero(far) <= FEW * np.count_nonzero(masks):
             break
         searched &= dilate(far, reach, "square")
-    return (found | thinnest_shadows(masks, found) if has_shadow and gain is None else found), gain
+    if has_shadow and gain is None:
+        found |= mistaken_shadows(frames, masks, found, others) | thinnest_shadows(masks, found)
+    return found, gain
 
 
 def _extended(masks: np.ndarray, small: np.ndarray) -> np.ndarray:

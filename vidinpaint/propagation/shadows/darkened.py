@@ -8,6 +8,7 @@ frames just before and after, carried along with the object, decides where no ot
 wherever the frame is darker: so its tip does not blink.
 """
 
+from collections.abc import Iterator
 from typing import NamedTuple
 
 import cv2
@@ -35,6 +36,7 @@ GAP = np.ones((9, 9), np.uint8)  # what fits into it between an object and its s
 THINNEST = 1  # pixels; what is seen of a shadow must be thicker to be found
 PENUMBRA = 3  # pixels around a shadow that are still a little darker
 NEIGHBOURS = 6  # frames before and after that decide where a frame cannot be compared
+ALIKE, MIN_WITNESSES = 0.06, 2  # difference of colours up to which such a frame shows the same; how many must
 
 
 class _Darkening(NamedTuple):
@@ -98,6 +100,29 @@ def thinnest_shadows(masks: np.ndarray, found: np.ndarray) -> np.ndarray:
             lowest = slice(lowest_quarter(masks[t]), None)
             thinnest[t, lowest] = _below(masks[t], THINNEST)[lowest]
     return thinnest
+
+
+def mistaken_shadows(frames: np.ndarray, masks: np.ndarray, found: np.ndarray, passing: np.ndarray) -> np.ndarray:
+    """bool (T, H, W): what seems to be `passing`, but looks like the shadow `found` there in neighbouring frames.
+
+    Where a shadow touches something that passes by, both move as one region, and it would blink. On ground with a
+    strong pattern, only a part of it is recognised.
+    frames float32 (T, H, W, 3) RGB in [0, 1]; the others bool (T, H, W).
+    """
+    mistaken, centres = np.zeros_like(masks), [_centre(mask) for mask in masks]
+
+    def look(t: int) -> None:
+        witnesses, possible = np.zeros(masks.shape[1:], np.uint8), np.zeros_like(masks[t])
+        for other, shift in _neighbours(centres, t):
+            there = passing[t] & (cv2.warpAffine(found[other].view(np.uint8), shift, possible.shape[::-1]) > 0)
+            if there.any():
+                difference = cv2.absdiff(frames[t], cv2.warpAffine(frames[other], shift, possible.shape[::-1]))
+                witnesses += there & (channel_max(difference) < ALIKE)
+                possible |= there
+        mistaken[t] = possible & dilate((witnesses >= MIN_WITNESSES) & ~masks[t], PENUMBRA)
+
+    in_threads(look, np.flatnonzero(passing.any((1, 2))).tolist())
+    return mistaken
 
 
 def lying_under(things: np.ndarray, mask: np.ndarray) -> np.ndarray:
@@ -194,13 +219,18 @@ def _carried(votes: np.ndarray, centres: list[tuple[float, float] | None], t: in
 
     votes  float32 (T, H, W): 1 for a shadow, -1 for none, 0 where a frame cannot tell; centres: of the masks
     """
-    total, here = np.zeros(votes.shape[1:], np.float32), centres[t]
-    for other in range(max(0, t - NEIGHBOURS), min(len(votes), t + NEIGHBOURS + 1)):
-        there = centres[other]
-        if other != t and here is not None and there is not None:
-            dx, dy = here[0] - there[0], here[1] - there[1]
-            total += cv2.warpAffine(votes[other], np.array([[1, 0, dx], [0, 1, dy]]), total.shape[::-1])
+    total = np.zeros(votes.shape[1:], np.float32)
+    for other, shift in _neighbours(centres, t):
+        total += cv2.warpAffine(votes[other], shift, total.shape[::-1])
     return total > 0
+
+
+def _neighbours(centres: list[tuple[float, float] | None], t: int) -> Iterator[tuple[int, np.ndarray]]:
+    """The frames around frame t, each with the matrix (2, 3) that shifts the centre of its mask to that of t."""
+    for other in range(max(0, t - NEIGHBOURS), min(len(centres), t + NEIGHBOURS + 1)):
+        here, there = centres[t], centres[other]
+        if other != t and here is not None and there is not None:
+            yield other, np.array([[1, 0, here[0] - there[0]], [0, 1, here[1] - there[1]]])
 
 
 def _centre(mask: np.ndarray) -> tuple[float, float] | None:

@@ -238,3 +238,9 @@ def test_somebody_who_steps_into_the_shadow_is_not_taken_for_it() -> None:
     assert mistaken_shadows(frames, MASKS, SHADOW & ~walker, walker)[walker & SHADOW].all()
     frames[walker] = 0.6, 0.0, 0.0
     assert not mistaken_shadows(frames, MASKS, SHADOW & ~walker, walker).any()
+
+
+def test_a_limb_that_is_stretched_out_does_not_pull_the_shadow_along() -> None:
+    frames, masks, seen = np.where(SHADOW[..., None], np.float32(0.7) * GROUND, GROUND), MASKS.copy(), ~MASKS
+    masks[6, 40, 20:60], seen[6] = True, False
+    assert shadows(frames, GROUND, masks, seen, NOTHING)[6][SHADOW[6]].mean() > 0.98

@@ -12,7 +12,7 @@ from vidinpaint.core.flow_pair import camera_motion
 from vidinpaint.flow.consistency import forward_backward_error
 from vidinpaint.flow.reaching_out import GRAIN, MIN_SHARE
 from vidinpaint.numerics.channels import lengths, pixels_where
-from vidinpaint.numerics.morphology import dilate
+from vidinpaint.numerics.morphology import centre_of_mass, dilate
 from vidinpaint.numerics.threads import in_threads
 
 MIN_MOTION = 0.25  # pixels per frame, relative to the background
@@ -42,7 +42,7 @@ def keep_partly_hidden(
 
     def keep(t: int) -> None:
         if masks[t].any() and partner_masks[t].any():
-            shift = _centre(partner_masks[t]) - _centre(masks[t])
+            shift = centre_of_mass(partner_masks[t]) - centre_of_mass(masks[t])
             error = np.sqrt(forward_backward_error(flow[t : t + 1], opposite[t : t + 1], slack=1.0)[0])
             things = _things(background[t], flow[t], error, masks[t], shift, passing[t])
             background[t] = pixels_where(things, flow[t], background[t])
@@ -81,9 +81,3 @@ def _things(
     is_thing &= confirmed > MIN_CONFIRMED * in_view
     is_thing[0] = False
     return dilate(is_thing[label], EDGE)
-
-
-def _centre(mask: np.ndarray) -> np.ndarray:
-    """float32 (2,): (x, y) of a mask bool (H, W) that is not empty."""
-    moments = cv2.moments(mask.astype(np.uint8))
-    return np.array([moments["m10"] / moments["m00"], moments["m01"] / moments["m00"]], np.float32)

@@ -80,6 +80,12 @@ def bounding_box(mask: np.ndarray) -> Box | None:
     return Box(x, y, width, height) if width else None
 
 
+def centre_of_mass(mask: np.ndarray) -> np.ndarray:
+    """float32 (2,): (x, y) of a mask bool (H, W) that is not empty."""
+    moments = cv2.moments(mask.astype(np.uint8))
+    return np.array([moments["m10"] / moments["m00"], moments["m01"] / moments["m00"]], np.float32)
+
+
 def distance_outside(mask: np.ndarray) -> np.ndarray:
     """float32 (H, W): exact Euclidean distance of each pixel of a mask to the nearest pixel outside it; zero outside.
 

@@ -16,7 +16,7 @@ import numpy as np
 
 from vidinpaint.numerics.channels import channel_max, channel_mean, channel_min, per_channel
 from vidinpaint.numerics.median import median
-from vidinpaint.numerics.morphology import bounding_box, dilate, parts_at
+from vidinpaint.numerics.morphology import bounding_box, centre_of_mass, dilate, parts_at
 from vidinpaint.numerics.resampling import block_means
 from vidinpaint.numerics.threads import in_threads
 
@@ -77,7 +77,7 @@ def shadows(
     broad, tips = in_threads(lambda size: possible[size] & _is_significant(depth[size], share), range(2))
     found = np.stack(in_threads(lambda one: parts_at(*one), zip(broad, tips)))
     votes = np.where(found, np.float32(1), -seen.astype(np.float32))
-    centres = [_centre(mask) for mask in masks]
+    centres = _centres(masks)
 
     def shadow(t: int) -> np.ndarray:
         mask, darker = masks[t], channel_mean(frames[t]) < MAX_GAIN * channel_mean(background[t])
@@ -109,7 +109,7 @@ def mistaken_shadows(frames: np.ndarray, masks: np.ndarray, found: np.ndarray, p
     strong pattern, only a part of it is recognised.
     frames float32 (T, H, W, 3) RGB in [0, 1]; the others bool (T, H, W).
     """
-    mistaken, centres = np.zeros_like(masks), [_centre(mask) for mask in masks]
+    mistaken, centres = np.zeros_like(masks), _centres(masks)
 
     def look(t: int) -> None:
         witnesses, possible = np.zeros(masks.shape[1:], np.uint8), np.zeros_like(masks[t])
@@ -214,7 +214,7 @@ def _around(values: np.ndarray) -> np.ndarray:
     return np.asarray(cv2.blur(blocks.reshape(len(blocks), -1), (1, 2 * NEIGHBOURS + 1)).reshape(blocks.shape))
 
 
-def _carried(votes: np.ndarray, centres: list[tuple[float, float] | None], t: int) -> np.ndarray:
+def _carried(votes: np.ndarray, centres: list[np.ndarray | None], t: int) -> np.ndarray:
     """bool (H, W): where most of the neighbouring frames that can tell have a shadow, moved along with the mask.
 
     votes  float32 (T, H, W): 1 for a shadow, -1 for none, 0 where a frame cannot tell; centres: of the masks
@@ -225,18 +225,17 @@ def _carried(votes: np.ndarray, centres: list[tuple[float, float] | None], t: in
     return total > 0
 
 
-def _neighbours(centres: list[tuple[float, float] | None], t: int) -> Iterator[tuple[int, np.ndarray]]:
+def _neighbours(centres: list[np.ndarray | None], t: int) -> Iterator[tuple[int, np.ndarray]]:
     """The frames around frame t, each with the matrix (2, 3) that shifts the centre of its mask to that of t."""
     for other in range(max(0, t - NEIGHBOURS), min(len(centres), t + NEIGHBOURS + 1)):
         here, there = centres[t], centres[other]
         if other != t and here is not None and there is not None:
-            yield other, np.array([[1, 0, here[0] - there[0]], [0, 1, here[1] - there[1]]])
+            yield other, np.column_stack([np.eye(2), here - there])
 
 
-def _centre(mask: np.ndarray) -> tuple[float, float] | None:
-    """(x, y) of a mask's bounding box; None for an empty mask."""
-    box = bounding_box(mask)
-    return (box.x + box.width / 2, box.y + box.height / 2) if box else None
+def _centres(masks: np.ndarray) -> list[np.ndarray | None]:
+    """Of their mass, since a leg that is stretched out moves that of their box; None for an empty mask."""
+    return [centre_of_mass(mask) if mask.any() else None for mask in masks]
 
 
 def _average(values: np.ndarray, side: int) -> np.ndarray:

@@ -1,5 +1,6 @@
 """How pixels that no frame of a window shows are inpainted, and their source in the canvas."""
 
+from dataclasses import replace
 from fractions import Fraction
 from types import SimpleNamespace
 
@@ -51,7 +52,9 @@ def inpainted(
     clip: Clip = ArrayReader(eight_bit).read(np.arange(T), 0, T)
     flow = np.zeros((T - 1, H, W, 2), np.float32)
     static = FlowPair(flow, flow, flow[..., 0], flow[..., 0], np.ones(T - 1, bool))
-    references = ReferenceSet(lambda: shot_frames, image_synthesis("telea", {}, 1.0))
+    references = ReferenceSet(
+        lambda: shot_frames, image_synthesis("telea", {}, 1.0), any(one.is_plate for one in shot_frames)
+    )
     mismatch = np.where(MASK, np.float32(np.inf), np.float32(np.nan)) if thin else None
     canvas = Canvas(
         np.repeat(pixels[None], T, 0),
@@ -76,9 +79,15 @@ def test_pixels_from_reference_frames_count_as_propagated() -> None:
 def test_for_little_under_thin_masks_reference_frames_are_not_worth_their_cost() -> None:
     frames = [ShotFrame.of(40, SCENE, np.zeros_like(MASK))]
     last = np.s_[:, 20:36, 38:40]
-    assert (inpainted(Inpaint(), 14, frames).source[last] == Source.PROPAGATED).all()
-    assert (inpainted(Inpaint(), 14, frames, thin=True).source[last] == Source.SYNTHESISED).all()
-    assert (inpainted(Inpaint(), 8, frames, thin=True).source[last] == Source.PROPAGATED).all()
+    assert (inpainted(Inpaint(), 14, frames, more=3).source[last] == Source.PROPAGATED).all()
+    assert (inpainted(Inpaint(), 14, frames, thin=True, more=3).source[last] == Source.SYNTHESISED).all()
+    assert (inpainted(Inpaint(), 8, frames, thin=True, more=3).source[last] == Source.PROPAGATED).all()
+
+
+def test_a_window_that_has_followed_its_whole_shot_needs_reference_frames_only_for_clean_plates() -> None:
+    frames, last = [ShotFrame.of(-1, SCENE, np.zeros_like(MASK))], np.s_[:, 20:36, 32:40]
+    assert (inpainted(Inpaint(), 8, frames).source[last] == Source.SYNTHESISED).all()
+    assert (inpainted(Inpaint(), 8, [replace(frames[0], is_plate=True)]).source[last] == Source.PROPAGATED).all()
 
 
 def test_a_shadow_that_the_masks_of_the_window_cover_is_not_taken_from_reference_frames() -> None:

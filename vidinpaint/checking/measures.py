@@ -17,6 +17,7 @@ import numpy as np
 from vidinpaint.checking.record import FrameCheck
 from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.numerics.kernels import kernel
+from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.numerics.warping import bilinear
 
@@ -43,7 +44,7 @@ def measure(canvas: Canvas, first: int, motion: Motion) -> tuple[FrameCheck, ...
 
     Temporal measures compare a frame with the next one; the last frame has none.
     """
-    inpainted = canvas.source != Source.ORIGINAL
+    inpainted = canvas.inpainted
     rows, columns = _surroundings(inpainted)
     pixels, source, inpainted = (values[:, rows, columns] for values in (canvas.pixels, canvas.source, inpainted))
 
@@ -51,7 +52,7 @@ def measure(canvas: Canvas, first: int, motion: Motion) -> tuple[FrameCheck, ...
         frame = _Frame(pixels[t], inpainted[t])
         temporal = _temporal(frame, _Frame(pixels[t + 1], inpainted[t + 1]), motion) if t + 1 < len(pixels) else {}
         count, shares = int(np.count_nonzero(inpainted[t])), _shares(source[t])
-        invented = _invented(frame, source[t] == Source.SYNTHESISED)
+        invented = _invented(frame, source[t] == Source.SYNTHESISED.value)
         return FrameCheck(first + t, count, shares, **temporal, **_spatial(frame), invented=invented)
 
     return tuple(in_threads(check, np.flatnonzero(inpainted.any((1, 2))).tolist()))
@@ -59,15 +60,16 @@ def measure(canvas: Canvas, first: int, motion: Motion) -> tuple[FrameCheck, ...
 
 def changed(clip: np.ndarray, result: np.ndarray, inpainted: np.ndarray) -> float:
     """See `Measures.changed`; both frames float32 (h, w, 3) in [0, 1], inpainted bool (h, w)."""
-    difference = cv2.cvtColor(cv2.absdiff(clip, result), cv2.COLOR_RGB2GRAY)
-    return float(np.mean(cv2.blur(difference, CHANGE_SIZE)[inpainted] > VISIBLE_CHANGE / 255))
+    region = _surroundings(inpainted[None])
+    difference = cv2.cvtColor(cv2.absdiff(clip[region], result[region]), cv2.COLOR_RGB2GRAY)
+    return float(np.mean(cv2.blur(difference, CHANGE_SIZE)[inpainted[region]] > VISIBLE_CHANGE / 255))
 
 
 class _Frame:
     """One frame: grey float32 (h, w) 0..255, and zone uint8 (h, w): 0 elsewhere, 1 ring, 2 inpainted."""
 
     def __init__(self, pixels: np.ndarray, inpainted: np.ndarray) -> None:
-        self.grey = cv2.cvtColor(np.ascontiguousarray(pixels), cv2.COLOR_RGB2GRAY) * np.float32(255)
+        self.grey = cv2.cvtColor(pixels, cv2.COLOR_RGB2GRAY) * np.float32(255)
         inside = inpainted.astype(np.uint8)
         self.zone = cv2.dilate(inside, RING_KERNEL) + inside
 
@@ -78,15 +80,8 @@ class _Frame:
 
 def _surroundings(inpainted: np.ndarray) -> tuple[slice, slice]:
     """Rows and columns of everything inpainted, with a margin for the ring and for estimating motion."""
-    margin = 2 * RING
-
-    def span(axis: int) -> slice:
-        positions = np.flatnonzero(inpainted.any(axis=(0, axis)))
-        if not positions.size:
-            return slice(0, 0)
-        return slice(max(0, int(positions[0]) - margin), int(positions[-1]) + 1 + margin)
-
-    return span(2), span(1)
+    box = bounding_box(np.asarray(inpainted.any(0)))
+    return box.expanded(2 * RING, 2 * RING, *inpainted.shape[:0:-1]).slices if box else (slice(0), slice(0))
 
 
 def _temporal(frame: _Frame, following: _Frame, motion: Motion) -> dict[str, Any]:
@@ -127,7 +122,7 @@ def _ratio(first: Mean, second: Mean, floor: float) -> Mean:
 
 def _shares(source: np.ndarray) -> dict[str, float]:
     """Fraction of the inpainted pixels from each source, by name."""
-    counts = np.bincount(source[source != Source.ORIGINAL], minlength=len(Source)).tolist()
+    counts = np.bincount(source[source.astype(bool)], minlength=len(Source)).tolist()
     total = sum(counts)
     return {kind.name.lower(): counts[kind] / total for kind in Source if counts[kind]}
 

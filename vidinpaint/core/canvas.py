@@ -45,8 +45,23 @@ class Canvas:
     @property
     def unfilled(self) -> np.ndarray:
         """bool (T, H, W), True where a masked pixel has no value yet."""
-        return np.asarray(self.source == Source.UNFILLED)
+        return self.is_from(Source.UNFILLED)
+
+    @property
+    def inpainted(self) -> np.ndarray:
+        """bool (T, H, W), True for every masked pixel, with a value or without."""
+        return self.source.astype(bool)
+
+    def is_from(self, source: Source) -> np.ndarray:
+        """bool (T, H, W); compared with the member itself, NumPy would first widen every pixel to 64 bits."""
+        return np.asarray(self.source == source.value)
+
+    def source_with(self, source: Source, where: np.ndarray) -> np.ndarray:
+        """A copy of the sources in which some pixels, bool (T, H, W), have another one."""
+        changed = self.source.copy()
+        changed[where] = source
+        return changed
 
     def synthesised(self, pixels: np.ndarray) -> "Canvas":
         """A canvas with `pixels`, float32 (T, H, W, 3), whose unfilled pixels are marked as synthesised."""
-        return Canvas(pixels, np.where(self.unfilled, np.uint8(Source.SYNTHESISED), self.source))
+        return Canvas(pixels, self.source_with(Source.SYNTHESISED, self.unfilled))

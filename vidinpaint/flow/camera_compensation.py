@@ -58,10 +58,14 @@ def compensate_camera(
     ahead += camera[pairs, None, None].astype(np.float32)
     behind -= camera[pairs, None, None].astype(np.float32)
     agreed_now = known[pairs] & (forward_backward_error(ahead, behind, every=GRID) <= 1)
-    for k, pair in enumerate(pairs):
+
+    def choose(k: int) -> None:
+        pair = pairs[k]
         two = frames[pair], push_pull(frames[pair + 1], ~masks[pair + 1]), known[pair]
         if _cost(*two, ahead[k], agreed_now[k]) < MAX_COST_RATIO * _cost(*two, forward[pair], agreed[pair]):
             forward[pair], backward[pair] = ahead[k], behind[k]
+
+    in_threads(choose, range(len(pairs)))
 
 
 def _share(chosen: np.ndarray, known: np.ndarray) -> np.ndarray:
@@ -81,7 +85,7 @@ def _camera(flow: np.ndarray, agreed: np.ndarray) -> tuple[np.ndarray, np.ndarra
     medians = np.full((len(flow), 2), np.nan)
 
     def measure(pair: int) -> None:
-        medians[pair] = median(flow[pair][agreed[pair]])
+        medians[pair] = [median(flow[pair, ..., axis][agreed[pair]]) for axis in range(2)]
 
     in_threads(measure, np.flatnonzero(enough).tolist())
     camera = np.zeros((len(flow), 2), np.int64)
@@ -98,4 +102,4 @@ def _shifted(picture: np.ndarray, shift: np.ndarray) -> np.ndarray:
     height, width = picture.shape[:2]
     rows = np.clip(np.arange(height) + shift[1], 0, height - 1)
     columns = np.clip(np.arange(width) + shift[0], 0, width - 1)
-    return np.asarray(picture[rows][:, columns])
+    return np.asarray(picture.take(rows, 0).take(columns, 1))

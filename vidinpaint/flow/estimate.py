@@ -255,6 +255,8 @@ def _flow_pair(forward: np.ndarray, backward: np.ndarray, still: np.ndarray) -> 
 
 def _zero_negligible(flow: np.ndarray) -> None:
     """Set negligible motion to exactly zero, in place, in frames whose camera rests."""
-    for field, camera in zip(flow, camera_motion(flow)):
-        if np.abs(camera).max() < CAMERA_RESTS:
-            field[:] = pixels_where(lengths(field) < MIN_MOTION, np.zeros_like(field), field)
+
+    def zero(t: int) -> None:
+        flow[t].view(np.complex64)[lengths(flow[t])[..., None] < MIN_MOTION] = 0  # both components at once
+
+    in_threads(zero, np.flatnonzero(np.abs(camera_motion(flow)).max(1) < CAMERA_RESTS).tolist())

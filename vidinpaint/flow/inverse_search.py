@@ -5,6 +5,7 @@ tries the motions of its neighbours, and then Gauss-Newton steps; a pixel's flow
 that cover it (eq. 3). Here all sums over a patch leave out the pixels that are unknown in either frame.
 """
 
+from functools import lru_cache
 from typing import NamedTuple
 
 import cv2
@@ -21,8 +22,8 @@ SAME, CONVERGED = np.float32(0.1), np.float32(0.01)  # pixels: a neighbour's mot
 UNCOMPARED = np.float32(10)  # grey levels: the difference that is assumed where a pixel moves under a mask
 ONE = np.float32(1)
 RUN = np.dtype([("pixels", np.float32, PATCH)])  # one row of a patch, which is copied as one item
-GREY, KNOWN, ACROSS, DOWN, MOVED_KNOWN, MOVED_LEFT, MOVED_RIGHT = range(7)
-"""The planes of `_Patches`: of a patch in the first picture; and in the second one, at two neighbouring columns."""
+GREY, KNOWN, ACROSS, DOWN, MOVED_KNOWN, MOVED_LEFT, MOVED_RIGHT, WEIGHTS = range(8)
+"""The planes of `_Patches`: of a patch in the first picture; in the second, at two adjacent columns; its weights."""
 
 
 class _Patches(NamedTuple):
@@ -58,18 +59,34 @@ def searched(
     where          bool (H, W): the pixels whose flow is improved; the change of the others is known to be zero
     """
     height, width = guess.shape[:2]
-    ys, xs = (np.minimum(np.arange(0, side - PATCH + stride, stride), side - PATCH) for side in (height, width))
-    motion, wanted = (each.take(ys + PATCH // 2, 0).take(xs + PATCH // 2, 1) for each in (guess, where))
-    compared, room = wanted.astype(np.float32), np.empty((MOVED_RIGHT + 1, AREA + PATCH), np.float32)
-    patches, sums = _Patches(room, room.view(RUN)), np.zeros((height, width, 3), np.float32)
-    _search(first, second, xs, ys, patches, motion, compared)
-    _spread(first, second, xs, ys, patches, motion, compared, np.empty(AREA, np.float32), sums)
-    change, known = np.zeros((height, width, 2), np.float32), ~where
-    _write_change(sums, np.ascontiguousarray(guess), change, known)
+    ys, xs = _corners(height, stride), _corners(width, stride)
+    motion, compared = np.empty((len(ys), len(xs), 2), np.float32), np.empty((len(ys), len(xs)), np.float32)
+    room, sums = np.empty((WEIGHTS + 1, AREA + PATCH), np.float32), np.zeros((height, width, 3), np.float32)
+    change, known, patches = np.zeros((height, width, 2), np.float32), ~where, _Patches(room, room.view(RUN))
+    _match(first, second, np.ascontiguousarray(guess), xs, ys, patches, (motion, compared, sums), change, known)
     return change, known
 
 
+@lru_cache(256)
+def _corners(side: int, stride: int) -> np.ndarray:
+    """int64 (n,): where patches begin along a side."""
+    return np.minimum(np.arange(0, side - PATCH + stride, stride), side - PATCH)
+
+
 @vector_kernel
+def _match(first, second, guess, xs, ys, patches, room, change, known):  # type: ignore[no-untyped-def]
+    """All of `searched` in one call: threads wait for each other whenever they return to the interpreter."""
+    motion, compared, sums = room
+    for j, y in enumerate(ys):
+        for i, x in enumerate(xs):
+            motion[j, i, 0], motion[j, i, 1] = guess[y + PATCH // 2, x + PATCH // 2]
+            compared[j, i] = not known[y + PATCH // 2, x + PATCH // 2]
+    _search(first, second, xs, ys, patches, motion, compared)
+    _spread(first, second, xs, ys, patches, motion, compared, sums)
+    _write_change(sums, guess, change, known)
+
+
+@vector_inner
 def _search(first, second, xs, ys, patches, motion, compared):  # type: ignore[no-untyped-def]
     """Improve the motion (rows, columns, 2) of the patches at xs, ys.
 
@@ -123,10 +140,10 @@ def _compare(pixels, fractions):  # type: ignore[no-untyped-def]
     return n, (dd - d * d * each) * each, (qq * dp - pq * dq) / determinant, (pp * dq - pq * dp) / determinant
 
 
-@vector_kernel
-def _spread(first, second, xs, ys, patches, motion, compared, weights, sums):  # type: ignore[no-untyped-def]
-    """Add the patches' weighted u, v and weights to sums (H, W, 3); weights (AREA,): room for those of one."""
-    pixels = patches.pixels
+@vector_inner
+def _spread(first, second, xs, ys, patches, motion, compared, sums):  # type: ignore[no-untyped-def]
+    """Add the patches' weighted u, v and weights to sums (H, W, 3)."""
+    pixels, weights = patches.pixels, patches.pixels[WEIGHTS]
     for j, y in enumerate(ys):
         for i, x in enumerate(xs):
             (u, v), share = motion[j, i], compared[j, i]
@@ -144,7 +161,7 @@ def _spread(first, second, xs, ys, patches, motion, compared, weights, sums):  #
                     total[0], total[1], total[2] = total[0] + weight * u, total[1] + weight * v, total[2] + weight
 
 
-@vector_kernel
+@vector_inner
 def _write_change(sums, guess, change, known):  # type: ignore[no-untyped-def]
     """Where it is not known yet, and patches tell it: how far their mean motion is from the guess."""
     for y in range(known.shape[0]):

@@ -18,6 +18,7 @@ from vidinpaint.flow.inverse_search import PATCH, runs_of, searched
 from vidinpaint.flow.masked_refinement import refined_where_known
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.morphology import bounding_box, dilate
+from vidinpaint.numerics.resampling import resized_flow
 from vidinpaint.numerics.threads import in_threads
 
 MIN_KNOWN = 0.3  # share of a downscaled pixel that must be known
@@ -74,7 +75,8 @@ class MaskedDis(FlowMethod):
 
         def both_ways(pair: int) -> None:
             flows = self._between(pyramids[pair], pyramids[pair + 1])
-            forward[pair], backward[pair] = (_resized(flow, masks.shape[1:]) for flow in flows)
+            for flow, whole in zip(flows, (forward, backward)):
+                resized_flow(flow, masks.shape[1:], whole[pair])
             if self.finest == 1 and self.full_size:
                 self._refine_near(frames[pair : pair + 2], masks[pair : pair + 2], (forward[pair], backward[pair]))
 
@@ -88,10 +90,10 @@ class MaskedDis(FlowMethod):
 
         def both_ways(pair: int) -> None:
             flows = forward[pair], backward[pair]
-            guesses = [_resized(flow, levels[0].grey.shape) for flow in flows]
+            guesses = [resized_flow(flow, levels[0].grey.shape) for flow in flows]
             improved = _improved(levels[pair : pair + 2], guesses, self.stride, self.rounds)
             for flow, guess, better in zip(flows, guesses, improved):
-                flow += _resized(better - guess, nothing.shape)
+                flow += resized_flow(better - guess, nothing.shape)
 
         in_threads(both_ways, np.flatnonzero(wanted).tolist())
 
@@ -100,7 +102,7 @@ class MaskedDis(FlowMethod):
         flows = [np.zeros((1, 1, 2), np.float32)] * 2
         for levels in zip(first, second):
             flows = _improved(
-                levels, [_resized(flow, levels[0].grey.shape) for flow in flows], self.stride, self.rounds
+                levels, [resized_flow(flow, levels[0].grey.shape) for flow in flows], self.stride, self.rounds
             )
         return flows
 
@@ -142,7 +144,8 @@ def _levels(frame: np.ndarray, mask: np.ndarray, finest: int) -> Iterator[_Level
     """The pyramid of a frame float32 (H, W, 3) in [0, 1], finest level first; masked pixels are left out."""
     height, width = mask.shape
     coarsest = min(round(np.log2(max(height, width) / COARSEST)), int(np.log2(min(height, width) / PATCH)))
-    grey = np.where(mask, np.float32(0), cv2.cvtColor(frame, cv2.COLOR_RGB2GRAY) * 255)
+    grey = cv2.cvtColor(frame, cv2.COLOR_RGB2GRAY) * 255
+    grey[mask] = 0
     share = (~mask).astype(np.float32)
     for halvings in range(finest, max(finest, coarsest) + 1):
         size = max(PATCH, width >> halvings), max(PATCH, height >> halvings)
@@ -152,9 +155,3 @@ def _levels(frame: np.ndarray, mask: np.ndarray, finest: int) -> Iterator[_Level
         known = share > MIN_KNOWN
         mean = push_pull((grey / np.maximum(share, MIN_KNOWN))[..., None], known)[..., 0]
         yield _Level(mean, known.astype(np.float32))
-
-
-def _resized(flow: np.ndarray, shape: tuple[int, ...]) -> np.ndarray:
-    """The flow float32 (h, w, 2) for pictures of another height and width."""
-    factors = np.diag([shape[1] / flow.shape[1], shape[0] / flow.shape[0]])
-    return np.asarray(cv2.resize(cv2.transform(flow, factors), (shape[1], shape[0])))

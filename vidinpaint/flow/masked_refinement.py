@@ -6,23 +6,20 @@ last remains, which continues the flow with its edges. Pictures are held as one 
 rows, so that every loop is compiled to vector instructions.
 """
 
-import cv2
 import numpy as np
 
 from vidinpaint.numerics.kernels import vector_inner, vector_kernel
-from vidinpaint.numerics.resampling import warped
+from vidinpaint.numerics.warping import around
 
 SMOOTHNESS, GREY, GRADIENT = np.float32(20), np.float32(5), np.float32(10)  # weights of the terms
 SWEEPS = 10  # of relaxation, in each round; an even number
 OMEGA = np.float32(1.6)  # of over-relaxation
 FLAT, TINY = np.float32(0.01), np.float32(1e-6)  # added to squared gradients, and under square roots
 SLOPING = np.float32(3e-4)  # squared slope of the flow up to which it is continued evenly, and not in steps
-CROSS = cv2.getStructuringElement(cv2.MORPH_CROSS, (3, 3))
 ONE = np.float32(1)
 BORDER = 2  # pixels, as far as second derivatives reach
 DERIVATIVES = ((0, 12, 0), (1, 12, 1), (3, 0, 0), (4, 0, 1), (5, 1, 1), (6, 2, 0), (7, 2, 1))
 """x, y, xx, xy, yy, xt, yt: the plane of each, the plane that it is taken of, and whether downwards."""
-INSIDE = (slice(BORDER, -BORDER),) * 2
 
 
 def refined_where_known(
@@ -33,20 +30,47 @@ def refined_where_known(
     first, second float32 (H, W) in 0..255; known, second_known float32 (H, W), 1 or 0.
     """
     height, width = first.shape
-    moved, moved_known = cv2.split(warped(cv2.merge([second, second_known]), flow))
-    compared = cv2.erode(known * (moved_known > 0.99), CROSS)
-    given = np.zeros((13, height + 2 * BORDER, width + 2 * BORDER), np.float32)
-    for padded, plane in zip(given[8:], (compared, ONE, flow[..., 0], flow[..., 1])):
-        padded[INSIDE] = plane
-    for padded, plane in ((given[12], (first + moved) / 2), (given[2], moved - first)):
-        cv2.copyMakeBorder(plane, BORDER, BORDER, BORDER, BORDER, cv2.BORDER_REPLICATE, padded)
-    planes, result = given.reshape(len(given), -1), given[10:12].copy()
-    flows = result.reshape(2, -1)
-    _refine(planes, np.zeros((7, flows.shape[1]), np.float32), flows, flows.copy(), np.uint64(given.shape[2]), rounds)
-    return cv2.merge([component[INSIDE] for component in result])
+    room, result = np.zeros((24, height + 2 * BORDER, width + 2 * BORDER), np.float32), np.array(flow, order="C")
+    _refine_in_place((first, second, known, second_known), result, room, room.reshape(len(room), -1), rounds)
+    return result
 
 
 @vector_kernel
+def _refine_in_place(pictures, flow, room, planes, rounds):  # type: ignore[no-untyped-def]
+    """The arrays room (24, rows, columns) and planes (24, N) are the same zeros: all arrays of `_refine`."""
+    _compare(pictures, flow, room[12], room[2], room[0])
+    compared, (H, W, _) = room[0], flow.shape
+    for y in range(H):
+        for x in range(W):
+            j, i = y + BORDER, x + BORDER
+            beside = compared[j - 1, i] * compared[j + 1, i] * compared[j, i - 1] * compared[j, i + 1]
+            room[8, j, i], room[9, j, i] = compared[j, i] * beside, ONE
+            for c in range(2):
+                room[10 + c, j, i] = room[20 + c, j, i] = flow[y, x, c]
+    _refine(planes[:13], planes[13:20], planes[20:22], planes[22:], np.uint64(room.shape[2]), rounds)
+    for y in range(H):
+        for x in range(W):
+            flow[y, x, 0], flow[y, x, 1] = room[20, y + BORDER, x + BORDER], room[21, y + BORDER, x + BORDER]
+
+
+@vector_inner
+def _compare(pictures, flow, mean, difference, compared):  # type: ignore[no-untyped-def]
+    """Of two pictures along the flow, with a border that repeats the edge; compared: 1 where both are known."""
+    first, second, known, other = pictures
+    H, W = first.shape
+    for j in range(H + 2 * BORDER):
+        for i in range(W + 2 * BORDER):
+            y, x = np.uint32(min(max(j - BORDER, 0), H - 1)), np.uint32(min(max(i - BORDER, 0), W - 1))
+            at_x = min(max(np.float32(0), np.float32(x) + flow[y, x, 0]), np.float32(W - 1))
+            at_y = min(max(np.float32(0), np.float32(y) + flow[y, x, 1]), np.float32(H - 1))
+            x0, y0, x1, y1, a, b, c, d = around(at_x, at_y, H, W)
+            moved = a * second[y0, x0] + b * second[y0, x1] + c * second[y1, x0] + d * second[y1, x1]
+            share = a * other[y0, x0] + b * other[y0, x1] + c * other[y1, x0] + d * other[y1, x1]
+            mean[j, i], difference[j, i] = (first[y, x] + moved) * np.float32(0.5), moved - first[y, x]
+            compared[j, i] = known[y, x] if share > np.float32(0.99) else np.float32(0)
+
+
+@vector_inner
 def _refine(given, system, flow, other, row, rounds):  # type: ignore[no-untyped-def]
     """Refine flow (2, N) in place; system (7, N), other (2, N): room; row: entries from one row to the next.
 

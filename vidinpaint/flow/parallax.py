@@ -8,11 +8,10 @@ larger ones belong to something that moves by itself, such as the shadow of the 
 import cv2
 import numpy as np
 
-from vidinpaint.numerics.channels import lengths
+from vidinpaint.flow.own_motion import own_speed
 from vidinpaint.numerics.laplace import ROUGH, smooth_interpolation
 from vidinpaint.numerics.local_mean import local_mean
 from vidinpaint.numerics.morphology import dilate
-from vidinpaint.numerics.threads import in_threads
 
 GRID = 4  # pixels between the samples
 MOST, MOST_SHARE = 1.0, 0.1  # pixels per frame, and share of the plane's motion, by which the background may differ
@@ -27,21 +26,15 @@ def with_parallax(plane: np.ndarray, flow: np.ndarray, near: np.ndarray, sigma: 
     near   bool (P, H, W): the masks and what lies beside them, where that is not trusted
     sigma  samples, `GRID` pixels apart, over which the differences are averaged. Default: 3
     """
-    result, (height, width) = plane.copy(), plane.shape[1:3]
-
-    def add(t: int) -> None:
-        if plane[t].any():
-            samples = t, slice(None, None, GRID), slice(None, None, GRID)
-            parallax = _parallax(plane[samples], flow[samples], near[samples], sigma)
-            result[t] += cv2.resize(parallax, (width, height))
-
-    in_threads(add, range(len(plane)))
+    result, (height, width) = np.zeros_like(plane), plane.shape[1:3]
+    for t in range(len(plane)):
+        planar, estimated, beside = (each[t, ::GRID].take(np.arange(0, width, GRID), 1) for each in (plane, flow, near))
+        if planar.any():
+            np.add(plane[t], cv2.resize(_parallax(planar, estimated, beside, sigma), (width, height)), out=result[t])
     return result
 
 
 def _parallax(plane: np.ndarray, flow: np.ndarray, near: np.ndarray, sigma: float) -> np.ndarray:
     """float32 (h, w, 2): the differences at the samples of one field."""
-    difference = flow - plane
-    most = np.maximum(MOST, MOST_SHARE * lengths(plane))
-    unknown = near | dilate(lengths(difference) > most, CLEAR)
-    return np.asarray(smooth_interpolation(local_mean(difference, ~unknown, sigma)[None], unknown[None], ROUGH)[0])
+    unknown = near | dilate(own_speed(flow, plane, MOST, MOST_SHARE) > 0, CLEAR)
+    return np.asarray(smooth_interpolation(local_mean(flow - plane, ~unknown, sigma)[None], unknown[None], ROUGH)[0])

@@ -10,8 +10,9 @@ import numpy as np
 
 from vidinpaint.core.flow_pair import camera_motion
 from vidinpaint.flow.consistency import forward_backward_error
+from vidinpaint.flow.own_motion import own_speed
 from vidinpaint.flow.reaching_out import GRAIN, MIN_SHARE
-from vidinpaint.numerics.channels import lengths, pixels_where
+from vidinpaint.numerics.channels import lengths
 from vidinpaint.numerics.morphology import centre_of_mass, dilate
 from vidinpaint.numerics.threads import in_threads
 
@@ -45,7 +46,7 @@ def keep_partly_hidden(
             shift = centre_of_mass(partner_masks[t]) - centre_of_mass(masks[t])
             error = np.sqrt(forward_backward_error(flow[t : t + 1], opposite[t : t + 1], slack=1.0)[0])
             things = _things(background[t], flow[t], error, masks[t], shift, passing[t])
-            background[t] = pixels_where(things, flow[t], background[t])
+            cv2.copyTo(flow[t], things.view(np.uint8), background[t])
 
     in_threads(keep, np.flatnonzero(lengths(camera_motion(background)) < FAST_CAMERA).tolist())
 
@@ -62,22 +63,17 @@ def _things(
 
     error float32 (H, W): pixels by which the opposite flow misses, about; shift float32 (2,): the motion of the mask.
     """
-    speed = lengths(flow - background)
-    moving = speed > np.maximum(MIN_MOTION, MIN_SHARE * lengths(background))
-    count, label = cv2.connectedComponents(cv2.morphologyEx(moving.astype(np.uint8), cv2.MORPH_OPEN, GRAIN))
-    ring = dilate(mask, RING[1]) & ~dilate(mask, RING[0])
-    hidden, in_view, like_mask, passes, confirmed = (
-        np.bincount(label[where], minlength=count)
-        for where in (
-            mask,
-            ring,
-            ring & (lengths(flow - shift) < speed),
-            ring & passing,
-            ring & (error < MAX_ERROR * speed),
-        )
+    speed = own_speed(flow, background, MIN_MOTION, MIN_SHARE)
+    moving = cv2.morphologyEx((speed > 0).view(np.uint8), cv2.MORPH_OPEN, GRAIN)
+    count, label = cv2.connectedComponents(moving)
+    ring = np.flatnonzero(dilate(mask, RING[1]) & ~dilate(mask, RING[0]) & moving.view(bool))
+    speed, motion = speed.take(ring), flow.reshape(-1, 2).take(ring, 0)
+    hidden = np.bincount(label[mask], minlength=count)
+    in_view, like_mask, passes, confirmed = (
+        np.bincount(label.take(ring), counted, count)
+        for counted in (None, lengths(motion - shift) < speed, passing.take(ring), error.take(ring) < MAX_ERROR * speed)
     )
     is_thing = in_view > np.maximum(MIN_PIXELS, MIN_IN_VIEW * hidden)
     is_thing &= (like_mask < MOST_LIKE_MASK * in_view) & (passes <= MOST_PASSING * in_view)
     is_thing &= confirmed > MIN_CONFIRMED * in_view
-    is_thing[0] = False
-    return dilate(is_thing[label], EDGE)
+    return dilate(is_thing.take(label), EDGE) if is_thing.any() else np.zeros_like(mask)

@@ -10,6 +10,7 @@ from collections.abc import Sequence
 import cv2
 import numpy as np
 
+from vidinpaint.flow.own_motion import own_speed
 from vidinpaint.numerics.channels import lengths, pixels_where
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.resampling import warped
@@ -35,31 +36,29 @@ def passing_things(
     still              bool (T - 1,): pairs of frames between which nothing moves, as where a frame is repeated
     """
     samples = (slice(None), slice(None, None, GRID), slice(None, None, GRID))
-    forward, ahead = frame_by_frame(_sampled_motion, forward, background[0])
-    backward, behind = frame_by_frame(_sampled_motion, backward, background[1])
-    moving = _moving(ahead, behind, still) & ~masks[samples]
     near = dilate(masks, BESIDE)[samples]
-    ahead[near[:-1]] = behind[near[1:]] = 0
+    forward, ahead, leaves = frame_by_frame(_sampled_motion, forward, background[0], near[:-1])
+    backward, behind, arrives = frame_by_frame(_sampled_motion, backward, background[1], near[1:])
+    moving = _moving(leaves, arrives, still) & ~masks[samples]
     to_go, gone = in_threads(lambda one: _way(*one), ((forward, ahead), (backward[::-1], behind[::-1])))
     way = np.maximum(to_go, gone[::-1])
     way[near] = 0
     return np.stack(in_threads(lambda one: _things(*one), zip(moving, way, masks)))
 
 
-def _sampled_motion(flow: np.ndarray, background: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
-    """Samples of the flow; and of the motion relative to the background, zero where it may be an error."""
+def _sampled_motion(flow: np.ndarray, background: np.ndarray, near: np.ndarray) -> tuple[np.ndarray, ...]:
+    """Samples of the flow; of own motion, zero near the masks; and of where anything moves by itself."""
     columns = np.arange(0, flow.shape[2], GRID)  # `take` copies vectors faster than a slice does
     flow, background = (each[:, ::GRID].take(columns, 2) for each in (flow, background))
-    own = flow - background
-    least = np.maximum(MIN_MOTION, MIN_SHARE * lengths(background))
-    return flow, pixels_where(lengths(own) < least, np.zeros_like(own), own)
+    moving = own_speed(flow, background, MIN_MOTION, MIN_SHARE) > 0
+    return flow, pixels_where(moving & ~near, flow - background, np.zeros_like(flow)), moving
 
 
 def _moving(ahead: np.ndarray, behind: np.ndarray, still: np.ndarray) -> np.ndarray:
     """bool (T, h, w): what moves by itself before or after each frame; of two equal ones, both show it."""
     moving = np.zeros((len(ahead) + 1, *ahead.shape[1:3]), bool)
-    moving[:-1] |= lengths(ahead) > 0
-    moving[1:] |= lengths(behind) > 0
+    moving[:-1] |= ahead
+    moving[1:] |= behind
     before, after = moving[:-1][still], moving[1:][still]
     moving[:-1][still] |= after
     moving[1:][still] |= before
@@ -77,15 +76,20 @@ def _way(flow: np.ndarray, own: np.ndarray) -> np.ndarray:
 
 def _things(moving: np.ndarray, way: np.ndarray, mask: np.ndarray) -> np.ndarray:
     """bool (H, W): the convex hulls of what travels; dark clothes have no texture whose motion could be seen."""
-    count, label = cv2.connectedComponents(cv2.morphologyEx(moving.astype(np.uint8), cv2.MORPH_OPEN, GRAIN))
     far = way > MIN_WAY
+    if not far.any():
+        return np.zeros_like(mask)
+    count, label = cv2.connectedComponents(cv2.morphologyEx(moving.astype(np.uint8), cv2.MORPH_OPEN, GRAIN))
     area = np.maximum(np.bincount(label[far], minlength=count), 1)
     travelling = np.bincount(label[far], way[far], count) / area > MIN_SIZES * GRID * np.sqrt(area)
     travelling[0] = False
     if not travelling.any():
         return np.zeros_like(mask)
     height, width = mask.shape
-    things = travelling.take(label).repeat(GRID, 1).repeat(GRID, 0)[:height, :width] & ~mask
+    enlarged = cv2.resize(
+        travelling.take(label).view(np.uint8), None, fx=GRID, fy=GRID, interpolation=cv2.INTER_NEAREST
+    )
+    things = enlarged[:height, :width].view(bool) & ~mask
     outlines, _ = cv2.findContours(things.astype(np.uint8), cv2.RETR_EXTERNAL, cv2.CHAIN_APPROX_SIMPLE)
     hulls = cv2.drawContours(things.astype(np.uint8), [cv2.convexHull(one) for one in outlines], -1, 1, cv2.FILLED)
     return dilate(hulls > 0, EDGE) & ~mask

@@ -11,18 +11,19 @@ import cv2
 import numpy as np
 
 from vidinpaint.numerics.cholesky import dot, solve_symmetric
-from vidinpaint.numerics.kernels import inner, kernel, run_in_ranges, vector_kernel
-from vidinpaint.numerics.median import median
+from vidinpaint.numerics.kernels import inner, kernel, read_only, run_in_ranges, vector_inner, vector_kernel
+from vidinpaint.numerics.median import robust_deviation
 from vidinpaint.numerics.threads import in_threads
 
 MIN_GRID, SAMPLES = 5, 1200  # pixels between samples at least, and about how many there are at most
 NEAR = 40.0  # pixels over which the weight falls by a factor of e
 FAR_WEIGHT = 0.03  # weight far from the mask
+MIN_SCALE = 0.25  # pixels: residuals below it count fully
 STEPS = 8  # of reweighting
 MIN_SAMPLES = 16  # samples; fewer do not determine eight parameters
 EQUATIONS = ((0, 1, 2, 6, 7), (0, 1, 2, 3, 4), 6), ((3, 4, 5, 6, 7), (0, 1, 2, 4, 5), 7)
 """Of u and of v: their parameters, the terms that these multiply, and the term that is their sum; see `_fit`."""
-DAMPING = 1e-6 * np.eye(8)
+DAMPING = 1e-6
 
 
 def fit_planar(flow: np.ndarray, known: np.ndarray) -> np.ndarray:
@@ -36,21 +37,11 @@ def fit_planar(flow: np.ndarray, known: np.ndarray) -> np.ndarray:
 def _fitted(flow: np.ndarray, known: np.ndarray) -> np.ndarray:
     """float64 (8,): the parameters of one field."""
     grid = max(MIN_GRID, round(np.sqrt(known.size / SAMPLES)))
-    (H, W), samples, plane = known.shape, (slice(grid // 2, None, grid),) * 2, np.zeros(8)
-    rows, columns = np.nonzero(known[samples])
-    if len(rows) < MIN_SAMPLES:
-        return plane
-    steps = cv2.distanceTransform(known[samples].astype(np.uint8), cv2.DIST_L2, 3)[rows, columns].astype(np.float64)
-    weight = np.exp(-grid * (steps - 0.5) / NEAR) + FAR_WEIGHT
-    y, x = grid // 2 + grid * rows, grid // 2 + grid * columns
-    X, Y = (x - W / 2) / W, (y - H / 2) / W
-    terms = np.array([np.ones_like(X), X, Y, X * X, X * Y, Y * Y, *flow[y, x].T])
-    residual, scale, room = np.zeros_like(weight), 1.0, np.empty((2, len(weight)))
-    for _ in range(STEPS):
-        plane[:] = 0
-        _fit(terms, weight, scale, room, DAMPING.copy(), plane[None], residual)
-        scale = max(0.25, 1.4826 * float(median(residual)))
-    return plane
+    sampled, plane = known[grid // 2 :: grid, grid // 2 :: grid].astype(np.uint8), np.zeros((1, 8))
+    if (count := np.count_nonzero(sampled)) >= MIN_SAMPLES:
+        steps = cv2.distanceTransform(sampled, cv2.DIST_L2, 3)
+        _fit_robustly(read_only(flow), grid, steps, np.zeros((12, count)), np.empty((8, 8)), plane)
+    return np.asarray(plane[0])
 
 
 def planar_fields(planes: np.ndarray, H: int, W: int) -> np.ndarray:
@@ -91,15 +82,36 @@ def _write_fields(start, stop, planes, fields):  # type: ignore[no-untyped-def]
 
 
 @vector_kernel
+def _fit_robustly(flow, grid, steps, room, normal, plane):  # type: ignore[no-untyped-def]
+    """Fit a plane (1, 8) to the N samples that are some `steps` away from unknown ones; room (12, N): zeros."""
+    (H, W, _), terms, base, residual, k = flow.shape, room[:8], room[8], room[9], 0
+    for row in range(steps.shape[0]):
+        for column in range(steps.shape[1]):
+            if steps[row, column] > 0:
+                y, x = grid // 2 + grid * row, grid // 2 + grid * column
+                X, Y, u, v = (x - W / 2) / W, (y - H / 2) / W, np.float64(flow[y, x, 0]), np.float64(flow[y, x, 1])
+                for number, term in enumerate((1.0, X, Y, X * X, X * Y, Y * Y, u, v)):
+                    terms[number, k] = term
+                base[k] = np.exp(-grid * (steps[row, column] - 0.5) / NEAR) + FAR_WEIGHT
+                k += 1
+    for _ in range(STEPS):
+        _fit(terms, base, robust_deviation(residual, MIN_SCALE), room[10:], normal, plane, residual)
+
+
+@vector_inner
 def _fit(terms, base, scale, room, normal, plane, residual):  # type: ignore[no-untyped-def]
-    """One weighted least-squares fit of a plane (1, 8), zero at the start, to N points; residual (N,) in pixels.
+    """One weighted least-squares fit of a plane (1, 8) to N points; residual (N,) in pixels.
 
     terms     (8, N): 1, X, Y, X X, X Y, Y Y, u, v
     base      (N,): the weights, which fall where the residual of the last fit is large against the scale
     room      (2, N)
-    normal    (8, 8): the normal equations; at the start, their damping
+    normal    (8, 8): room for the normal equations
     """
     weight, term, count = room[0], room[1], len(base)
+    for a in range(8):
+        plane[0, a] = 0
+        for b in range(8):
+            normal[a, b] = DAMPING * (a == b)
     for k in range(count):
         weight[k] = base[k] / (1 + (residual[k] / scale) ** 2) ** 2
     for places, factors, value in EQUATIONS:

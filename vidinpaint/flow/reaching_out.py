@@ -7,8 +7,8 @@ that moves leaves the rest visible, and that must not be cut off at the mask's b
 import cv2
 import numpy as np
 
+from vidinpaint.flow.own_motion import own_speed
 from vidinpaint.flow.unreliable_flow import NEAR, TOUCHED
-from vidinpaint.numerics.channels import lengths
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import in_threads
 
@@ -27,8 +27,8 @@ def reaching_out(flow: np.ndarray, background: np.ndarray, masks: np.ndarray, ou
         return 0
 
     def of_pair(t: int) -> float:
-        least = np.maximum(MIN_MOTION if outlined else SLOW, MIN_SHARE * lengths(background[t]))
-        return _reaching_out((lengths(flow[t] - background[t]) > least) & ~masks[t], masks[t])
+        speed = own_speed(flow[t], background[t], MIN_MOTION if outlined else SLOW, MIN_SHARE)
+        return _reaching_out((speed > 0) & ~masks[t], masks[t])
 
     return float(np.median(in_threads(of_pair, np.flatnonzero(masks.any((1, 2))).tolist())))
 
@@ -38,4 +38,4 @@ def _reaching_out(moving: np.ndarray, mask: np.ndarray) -> float:
     count, label = cv2.connectedComponents(solid)
     beside = np.bincount(label[dilate(mask, TOUCHED + 1)], minlength=count) > 0
     beside[0] = False
-    return np.count_nonzero(beside[label] & ~dilate(mask, NEAR)) / np.count_nonzero(mask)
+    return np.count_nonzero(beside.take(label[solid.view(bool) & ~dilate(mask, NEAR)])) / np.count_nonzero(mask)

@@ -20,6 +20,8 @@ def static_pairs(frames: np.ndarray, masks: np.ndarray) -> np.ndarray:
         return cv2.cvtColor(frames[t], cv2.COLOR_RGB2GRAY) * np.float32(255)
 
     def still(pair: int) -> bool:
+        if _clearly_differ(frames[pair : pair + 2], masks[pair : pair + 2]):
+            return False
         both = ~(masks[pair] | masks[pair + 1])
         if not both.any():
             return False
@@ -32,3 +34,14 @@ def static_pairs(frames: np.ndarray, masks: np.ndarray) -> np.ndarray:
         return bool((block <= STILL * np.maximum(weight, 0.25)).all())
 
     return np.array(in_threads(still, range(len(frames) - 1)), bool)
+
+
+def _clearly_differ(frames: np.ndarray, masks: np.ndarray) -> bool:
+    """Whether one row of blocks of two frames tells so already, whatever the change of exposure; mostly it does."""
+    rows = slice(masks.shape[1] // 2, masks.shape[1] // 2 + BLOCK)
+    columns = slice(masks.shape[2] - masks.shape[2] % BLOCK)
+    difference = cv2.cvtColor(frames[1, rows] - frames[0, rows], cv2.COLOR_RGB2GRAY)
+    difference[masks[0, rows] | masks[1, rows]] = np.nan
+    sums = difference[:, columns].sum(0).reshape(-1, BLOCK).sum(1)
+    known = sums[~np.isnan(sums)]
+    return bool(len(difference) == BLOCK and len(known) and 255 * np.ptp(known) > 2 * STILL * BLOCK**2)

@@ -15,6 +15,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.numerics.channels import channel_max
+from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.numerics.threads import in_threads
 
 MAX_WIDTH = 5  # pixels of fringe
@@ -45,7 +46,9 @@ def fringe_width(frames: Sequence[np.ndarray], masks: np.ndarray | Sequence[np.n
         border = _Border.of(frame, mask)
         return border.gradients(), border.mixture()
 
-    measured = in_threads(lambda one: measure(*one), [one for one in zip(frames, masks) if 0 < one[1].mean() < 1])
+    measured = in_threads(
+        lambda one: measure(*one), [one for one in zip(frames, masks) if one[1].any() and not one[1].all()]
+    )
     if not measured:
         return 0
     gradients, mixture = (np.sum(each, 0) for each in zip(*measured))
@@ -70,17 +73,19 @@ class _Border:
 
     @classmethod
     def of(cls, frame: np.ndarray, mask: np.ndarray) -> "_Border":
-        outside = cv2.distanceTransform((~mask).astype(np.uint8), cv2.DIST_L2, 5)
-        inside = cv2.distanceTransform(mask.astype(np.uint8), cv2.DIST_L2, 5)
-        x, y, width, height = cv2.boundingRect((outside <= MAX_DISTANCE + 1).astype(np.uint8))
-        region = (slice(y, y + height), slice(x, x + width))
-        return cls(frame[region], outside[region] - inside[region])
+        box = bounding_box(mask)
+        assert box  # its caller has chosen such frames
+        region = box.expanded(MAX_DISTANCE + 1, MAX_DISTANCE + 1, *mask.shape[::-1]).slices
+        outside, inside = (
+            cv2.distanceTransform(each.astype(np.uint8), cv2.DIST_L2, 5) for each in (~mask[region], mask[region])
+        )
+        return cls(frame[region], outside - inside)
 
     def gradients(self) -> np.ndarray:
         """float64 (4, MAX_DISTANCE): sums of gradients across and along the border by distance; the same as shares."""
         bins = np.ceil(self.distance - 1.5).astype(int)
         counted = (bins >= 0) & (bins < MAX_DISTANCE) & (self.distance > 0)
-        step_x, step_y = (step[counted] for step in _gradient(self.frame))
+        step_x, step_y = (step.reshape(-1, 3).compress(counted.ravel(), 0) for step in _gradient(self.frame))
         x, y = self.away_x[counted][:, None], self.away_y[counted][:, None]
         across, along = channel_max(np.abs(step_x * x + step_y * y)), channel_max(np.abs(step_x * y - step_y * x))
         both = across + along + NOISE

@@ -13,7 +13,7 @@ import numpy as np
 
 from vidinpaint.masks.carrying import Motion, ReadGrey, carried, enlarged, reduced, small
 from vidinpaint.masks.masks import Masks
-from vidinpaint.numerics.morphology import dilate
+from vidinpaint.numerics.morphology import bounding_box, dilate
 from vidinpaint.numerics.threads import in_threads, one_opencv_thread
 
 MOST_LATE = 3  # frames by which masks may be late or early
@@ -22,6 +22,7 @@ MIN_GAIN, MIN_SHARE = 1.1, 0.7
 """Ratio by which the edges along a mask of another frame are stronger than those along a frame's own, in the median;
 share of the frames in which that mask fits best of all."""
 DRIFT = 2  # pixels per frame by which a mask that is carried along the motion may go wrong
+BLURRED = 6  # pixels around a mask that its blurred outline reaches
 MAX_EDGE = 60.0  # strength of an edge at most, so that one strong line does not decide
 
 
@@ -48,9 +49,13 @@ def _fits(masks: np.ndarray, picture: np.ndarray) -> list[float]:
     edges = _gradient(picture.astype(np.float32))
 
     def fit(mask: np.ndarray) -> float:
-        across = _gradient(cv2.GaussianBlur(reduced(mask, picture), (0, 0), 1))
+        share = reduced(mask, picture)
+        box = bounding_box(share > 0)
+        assert box  # its caller has chosen such frames
+        near = box.expanded(BLURRED, BLURRED, *share.shape[::-1]).slices
+        across = _gradient(cv2.GaussianBlur(share[near], (0, 0), 1))
         weight = cv2.magnitude(*across)
-        along = np.minimum(np.abs((edges * across).sum(0)), MAX_EDGE * weight)
+        along = np.minimum(np.abs((edges[:, *near] * across).sum(0)), MAX_EDGE * weight)
         return float((along.sum() + 1) / (weight.sum() + 1))
 
     return in_threads(fit, masks)

@@ -3,6 +3,8 @@
 import cv2
 import numpy as np
 
+from vidinpaint.numerics.kernels import kernel, read_only
+
 _THIRDS = np.full(3, 1 / 3, np.float32)
 
 
@@ -12,18 +14,31 @@ def channel_mean(values: np.ndarray) -> np.ndarray:
 
 
 def channel_max(values: np.ndarray) -> np.ndarray:
-    """(...) of (..., 3)."""
-    return np.asarray(np.maximum(np.maximum(values[..., 0], values[..., 1]), values[..., 2]))
+    """float32 (...) of (..., 3)."""
+    return _extreme(values, 1)
 
 
 def channel_min(values: np.ndarray) -> np.ndarray:
-    """(...) of (..., 3)."""
-    return np.asarray(np.minimum(np.minimum(values[..., 0], values[..., 1]), values[..., 2]))
+    """float32 (...) of (..., 3)."""
+    return _extreme(values, -1)
+
+
+def _extreme(values: np.ndarray, sign: int) -> np.ndarray:
+    result = np.empty(values.shape[:-1], np.float32)
+    flat = read_only(np.asarray(values, np.float32).reshape(3 * result.size))
+    _write_extreme(flat, np.float32(sign), result.reshape(-1))
+    return result
+
+
+@kernel
+def _write_extreme(values, sign, result):  # type: ignore[no-untyped-def]
+    for k in range(len(result)):
+        result[k] = sign * max(sign * values[3 * k], sign * values[3 * k + 1], sign * values[3 * k + 2])
 
 
 def lengths(motion: np.ndarray) -> np.ndarray:
-    """(...) of vectors (..., 2)."""
-    return np.asarray(np.sqrt(np.square(motion[..., 0]) + np.square(motion[..., 1])))
+    """float32 (...) of vectors (..., 2)."""
+    return np.asarray(np.abs(np.ascontiguousarray(motion, np.float32).view(np.complex64)[..., 0]))
 
 
 def per_channel(values: np.ndarray) -> np.ndarray:

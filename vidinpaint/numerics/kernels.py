@@ -15,6 +15,7 @@ from collections.abc import Callable
 from typing import Any
 
 import numba
+import numpy as np
 
 from vidinpaint.numerics.threads import shared_out
 
@@ -44,6 +45,13 @@ allocating_kernel = numba.njit(**_OPTIONS)
 takes many views."""
 
 
+def read_only(array: np.ndarray) -> np.ndarray:
+    """The array, contiguous and not writable: a kernel that only reads it is then compiled once for all callers."""
+    view = np.ascontiguousarray(array).view()
+    view.flags.writeable = False
+    return view
+
+
 def run_in_ranges(function: Callable[..., None], count: int, *arguments: Any) -> None:
     """Call function(start, stop, *arguments) for ranges that together are 0 to count, on several threads.
 
@@ -53,5 +61,7 @@ def run_in_ranges(function: Callable[..., None], count: int, *arguments: Any) ->
 
     An exception of any call is raised here.
     """
+    if count == 1:
+        return function(0, 1, *arguments)
     step = -(-count // (RANGES * numba.get_num_threads())) or 1
     shared_out(lambda start: function(start, min(start + step, count), *arguments), range(0, count, step))

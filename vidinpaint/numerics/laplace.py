@@ -5,10 +5,10 @@ pyramid of averages, push them up into the gaps). `smooth_interpolation` relaxes
 Laplace's equation (cascadic multigrid, Bornemann and Deuflhard 1996; successive over-relaxation, Young 1954).
 """
 
-import cv2
 import numpy as np
 
-from vidinpaint.numerics.kernels import kernel, run_in_ranges
+from vidinpaint.numerics.kernels import inner, kernel, run_in_ranges
+from vidinpaint.numerics.morphology import bounding_box
 
 SWEEPS = (16, 20, 20, 30)
 """Relaxation sweeps from the finest level on: as near to the solution as 100 sweeps on the finest alone."""
@@ -16,6 +16,7 @@ OMEGA = np.float32(1.6)  # of successive over-relaxation
 ROUGH = (4, 6, 10, 20)
 """Fewer sweeps, for results of which single pixels matter little."""
 MIN_SIDE = 2  # pixels: the pyramid ends at a field with a side of this length
+CHANNELS = 4  # that are interpolated together, at most: loops over so few are unrolled
 AROUND = 2  # known pixels around the unknown ones that are read
 
 
@@ -49,112 +50,106 @@ def _interpolate_range(start: int, stop: int, values: np.ndarray, unknown: np.nd
 
 def _interpolate_one(values: np.ndarray, unknown: np.ndarray, sweeps: tuple[int, ...]) -> None:
     """Interpolate a field in place, inside the bounding box of its unknown pixels."""
-    left, top, width, height = cv2.boundingRect(unknown.view(np.uint8))
-    if width > 0:
-        rows = slice(max(0, top - AROUND), top + height + AROUND)
-        columns = slice(max(0, left - AROUND), left + width + AROUND)
-        values[rows, columns] = _cascade(values[rows, columns].copy(), unknown[rows, columns].copy(), sweeps)
-
-
-def _cascade(values: np.ndarray, unknown: np.ndarray, sweeps: tuple[int, ...]) -> np.ndarray:
-    """Down a pyramid of averages of what is known, and up again, relaxing the finest `len(sweeps)` levels."""
-    fields, hidden = [values], [unknown]
-    while min(hidden[-1].shape) > MIN_SIDE and hidden[-1].any():
-        half, half_hidden = _downscaled(fields[-1], hidden[-1])
-        fields.append(half)
-        hidden.append(half_hidden)
-    _interpolate_by_mean(fields[-1], hidden[-1])
-    for level in range(len(fields) - 2, -1, -1):
-        _enlarge_into(fields[level], hidden[level], fields[level + 1])
-        if level < len(sweeps):
-            y, x = np.divmod(np.flatnonzero(hidden[level]), hidden[level].shape[1])
-            _relax(fields[level], fields[level].reshape(-1), y, x, sweeps[level])
-    return fields[0]
-
-
-def _downscaled(values: np.ndarray, unknown: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
-    """Means over the known pixels of each 2 x 2 block, and bool (h, w): blocks without a known pixel."""
-    H, W, C = values.shape
-    half = np.zeros(((H + 1) // 2, (W + 1) // 2, C), np.float32)
-    hidden = np.empty(half.shape[:2], bool)
-    _halve(values, unknown, half, hidden)
-    return half, hidden
-
-
-def _interpolate_by_mean(field: np.ndarray, hidden: np.ndarray) -> None:
-    """Set the hidden pixels of the smallest field to the mean of the others, or to zero if there are none."""
-    known = field[~hidden]
-    total = np.cumsum(known, axis=0)[-1] if len(known) else np.float32(0)  # in reading order, on every machine
-    field[hidden] = total / np.float32(max(len(known), 1))
+    box = bounding_box(unknown)
+    if not box:
+        return
+    region = box.expanded(AROUND, AROUND, *unknown.shape[::-1]).slices
+    height, width = unknown[region].shape
+    hidden = np.empty((2 * height + height.bit_length(), width), bool)
+    hidden[:height] = unknown[region]
+    places = np.empty((box.area if sweeps else 0, 2), np.uint32)
+    for first in range(0, values.shape[2], CHANNELS):
+        channels = values[*region, first : first + CHANNELS]
+        pyramid = np.empty((*hidden.shape, channels.shape[2]), np.float32)
+        pyramid[:height] = channels
+        _cascade(pyramid, hidden, height, np.array(sweeps, np.int64), places)
+        channels[:] = pyramid[:height]
 
 
 @kernel
-def _halve(values, unknown, half, hidden):  # type: ignore[no-untyped-def]
-    H, W, C = values.shape
-    for j in range(half.shape[0]):
-        for i in range(half.shape[1]):
-            top, left, bottom, right = np.uint64(2 * j), np.uint64(2 * i), np.uint64(2 * j + 1), np.uint64(2 * i + 1)
-            if 2 * j + 1 < H and 2 * i + 1 < W and not (
-                unknown[top, left] | unknown[top, right] | unknown[bottom, left] | unknown[bottom, right]
-            ):  # fmt: skip
-                hidden[j, i] = False  # most blocks, which need no counting
-                for c in range(C):
-                    upper = values[top, left, c] + values[top, right, c]
-                    half[j, i, c] = np.float32(0.25) * (upper + values[bottom, left, c] + values[bottom, right, c])
-                continue
-            count = 0
-            for y in range(np.uint64(2 * j), np.uint64(min(2 * j + 2, H))):
-                for x in range(np.uint64(2 * i), np.uint64(min(2 * i + 2, W))):
-                    if not unknown[y, x]:
-                        count += 1
-                        for c in range(C):
-                            half[j, i, c] += values[y, x, c]
-            hidden[j, i] = count == 0
-            for c in range(C):
-                half[j, i, c] /= np.float32(max(count, 1))
+def _cascade(pyramid, hidden, height, sweeps, places):  # type: ignore[no-untyped-def]
+    """Down a pyramid of averages of what is known, and up again, relaxing the finest `len(sweeps)` levels.
+
+    pyramid (rows, W, C), hidden (rows, W): each level begins below the last; the first `height` rows are given.
+    """
+    width, level, top, has_gaps = hidden.shape[1], 0, 0, True
+    H, W = height, width
+    while min(H, W) > MIN_SIDE and has_gaps:
+        has_gaps = _halve(pyramid[top:], hidden[top:], H, W)
+        level, top, H, W = level + 1, top + H, (H + 1) // 2, (W + 1) // 2
+    _fill_with_mean(pyramid[top:], hidden[top:], H, W)
+    for finer in range(level - 1, -1, -1):
+        H, W = -(-height >> finer), -(-width >> finer)
+        top -= H
+        count = _enlarge(pyramid[top:], hidden[top:], H, W, places)
+        if finer < len(sweeps):
+            _relax(pyramid[top:], H, W, places[:count], sweeps[finer])
 
 
-@kernel
-def _enlarge_into(field, hidden, half):  # type: ignore[no-untyped-def]
-    """Set the hidden pixels by bilinear interpolation of a field of half the size."""
-    H, W, C = field.shape
-    last_row, last_column = half.shape[0] - 1, half.shape[1] - 1
-    near, far = np.float32(0.75), np.float32(0.25)
+@inner
+def _halve(field, hidden, H, W):  # type: ignore[no-untyped-def]
+    """Write the means over the known pixels of 2 x 2 blocks below a level; returns whether a block has none."""
+    has_gaps, zero = False, np.float32(0)
+    for j in range((H + 1) // 2):
+        top, bottom, row = np.uint64(2 * j), np.uint64(min(2 * j + 1, H - 1)), np.uint64(H + j)
+        for i in range((W + 1) // 2):
+            left, right = np.uint64(2 * i), np.uint64(min(2 * i + 1, W - 1))
+            p, q, r, s = hidden[top, left], hidden[top, right], hidden[bottom, left], hidden[bottom, right]
+            count = 4 - p - q - r - s
+            hidden[row, i] = count == 0
+            has_gaps |= count == 0
+            for c in range(min(field.shape[2], CHANNELS)):
+                total = (zero if p else field[top, left, c]) + (zero if q else field[top, right, c])
+                total += (zero if r else field[bottom, left, c]) + (zero if s else field[bottom, right, c])
+                field[row, i, c] = total / np.float32(max(count, 1))
+    return has_gaps
+
+
+@inner
+def _fill_with_mean(field, hidden, H, W):  # type: ignore[no-untyped-def]
+    """Set the hidden pixels of the smallest level to the mean of the others, or to zero if there are none."""
+    for c in range(field.shape[2]):
+        total, count = np.float32(0), 0
+        for y in range(H):
+            for x in range(W):
+                if not hidden[y, x]:
+                    total, count = total + field[y, x, c], count + 1
+        for y in range(H):
+            for x in range(W):
+                if hidden[y, x]:
+                    field[y, x, c] = total / np.float32(max(count, 1))
+
+
+@inner
+def _enlarge(field, hidden, H, W, places):  # type: ignore[no-untyped-def]
+    """Interpolate the hidden pixels bilinearly from the level below; list them as (y, x) if there is room; how many."""
+    near, far, count = np.float32(0.75), np.float32(0.25), 0
     for y in range(H):
-        j, other_j = np.uint64(y // 2), np.uint64(min(max(y // 2 + (1 if y % 2 else -1), 0), last_row))
+        j, other_j = np.uint64(H + y // 2), np.uint64(H + min(max(y // 2 + (1 if y % 2 else -1), 0), (H - 1) // 2))
         for x in range(W):
             if hidden[y, x]:
-                i, other_i = np.uint64(x // 2), np.uint64(min(max(x // 2 + (1 if x % 2 else -1), 0), last_column))
-                for c in range(C):
-                    upper = near * half[j, i, c] + far * half[j, other_i, c]
-                    lower = near * half[other_j, i, c] + far * half[other_j, other_i, c]
+                i, other_i = np.uint64(x // 2), np.uint64(min(max(x // 2 + (1 if x % 2 else -1), 0), (W - 1) // 2))
+                for c in range(min(field.shape[2], CHANNELS)):
+                    upper = near * field[j, i, c] + far * field[j, other_i, c]
+                    lower = near * field[other_j, i, c] + far * field[other_j, other_i, c]
                     field[y, x, c] = near * upper + far * lower
+                if count < len(places):
+                    places[count, 0], places[count, 1] = y, x
+                    count += 1
+    return count
 
 
-@kernel
-def _relax(field, flat, ys, xs, sweeps):  # type: ignore[no-untyped-def]
-    """Relax the pixels at ys, xs, in alternating order; flat: a view of the field with one axis."""
-    H, W, C = field.shape
-    count = len(ys)
-    quarter, across, down = np.float32(0.25), np.uint64(C), np.uint64(W * C)
+@inner
+def _relax(field, H, W, places, sweeps):  # type: ignore[no-untyped-def]
+    """Relax the listed pixels, in alternating order; a neighbour outside of the level is the pixel itself."""
     for sweep in range(sweeps):
-        for entry in range(count):
-            k = entry if sweep % 2 == 0 else count - 1 - entry
-            y, x = ys[k], xs[k]
-            if 0 < y < H - 1 and 0 < x < W - 1:
-                first = np.uint64((y * W + x) * C)
-                for at in range(first, first + across):
-                    total = flat[at - down] + flat[at + down] + flat[at - across] + flat[at + across]
-                    flat[at] += OMEGA * (quarter * total - flat[at])
-                continue
-            for c in range(C):
-                total, neighbours = np.float32(0), np.float32(0)
-                if y > 0:
-                    total, neighbours = total + field[y - 1, x, c], neighbours + np.float32(1)
-                if y < H - 1:
-                    total, neighbours = total + field[y + 1, x, c], neighbours + np.float32(1)
-                if x > 0:
-                    total, neighbours = total + field[y, x - 1, c], neighbours + np.float32(1)
-                if x < W - 1:
-                    total, neighbours = total + field[y, x + 1, c], neighbours + np.float32(1)
-                field[y, x, c] += OMEGA * (total / max(neighbours, np.float32(1)) - field[y, x, c])
+        for entry in range(len(places)):
+            k = np.uint64(entry if sweep % 2 == 0 else len(places) - 1 - entry)
+            y, x = places[k, 0], places[k, 1]
+            above, below = np.uint64(y - (y > 0)), np.uint64(y + (y < H - 1))
+            left, right = np.uint64(x - (x > 0)), np.uint64(x + (x < W - 1))
+            factor = OMEGA / np.float32(np.int32(below - above + right - left))
+            for c in range(min(field.shape[2], CHANNELS)):
+                own = field[y, x, c]
+                upright = field[above, x, c] + field[below, x, c] - np.float32(4) * own
+                field[y, x, c] = own + factor * (upright + (field[y, left, c] + field[y, right, c]))

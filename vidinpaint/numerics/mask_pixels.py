@@ -5,8 +5,8 @@ from typing import NamedTuple
 
 import numpy as np
 
-from vidinpaint.numerics.kernels import kernel, run_in_ranges
-from vidinpaint.numerics.threads import shared_out
+from vidinpaint.numerics.kernels import kernel, read_only, run_in_ranges
+from vidinpaint.numerics.morphology import areas, next_run
 
 
 class PixelArrays(NamedTuple):
@@ -33,16 +33,10 @@ class MaskPixels:
     def of(cls, masks: np.ndarray, frames: slice = slice(None)) -> "MaskPixels":
         """All True pixels of masks bool (T, H, W), or only those of the given frames."""
         counts = np.zeros(len(masks) + 1, np.int64)
-        counts[1:][frames] = [np.count_nonzero(mask) for mask in masks[frames]]
+        counts[1:][frames] = areas(masks[frames])
         offsets = np.cumsum(counts)
         pixels = cls(offsets, *np.empty((2, offsets[-1]), np.int32))
-
-        def find(t: int) -> None:
-            own, places = slice(*offsets[t : t + 2]), np.flatnonzero(masks[t]).astype(np.int32)
-            pixels.y[own] = places // masks.shape[2]
-            pixels.x[own] = places - pixels.y[own] * masks.shape[2]
-
-        shared_out(find, np.flatnonzero(counts[1:]).tolist())
+        run_in_ranges(_list, len(masks), read_only(masks).view(np.uint8), pixels.arrays)
         return pixels
 
     def __len__(self) -> int:
@@ -74,3 +68,17 @@ def _number(start, stop, mask_pixels, index):  # type: ignore[no-untyped-def]
                 index[t, y, x] = -1
         for k in range(offsets[t], offsets[t + 1]):
             index[t, ys[k], xs[k]] = k
+
+
+@kernel
+def _list(start, stop, masks, mask_pixels):  # type: ignore[no-untyped-def]
+    offsets, ys, xs = mask_pixels
+    for t in range(start, stop):
+        k, y, last = offsets[t], 0, np.int64(0)
+        while k < offsets[t + 1]:
+            first, last = next_run(masks[t, y], last, np.int64(0))
+            for x in range(first, last):
+                ys[np.uint64(k + x - first)], xs[np.uint64(k + x - first)] = y, x
+            k += last - first
+            if last == masks.shape[2]:
+                y, last = y + 1, np.int64(0)

@@ -1,17 +1,17 @@
 """Morphology of masks: `dilate` widens them, `distance_outside` measures how deep a pixel lies in them."""
 
 from functools import lru_cache
+from math import prod
 from typing import Literal
 
 import cv2
 import numpy as np
 
 from vidinpaint.core.window import Box
-from vidinpaint.numerics.kernels import kernel
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.kernels import inner, kernel, read_only, run_in_ranges
 
 Shape = Literal["disc", "ellipse", "square"]
-FEW = 4  # pixels; the radius from which on `_paint_runs` is faster than OpenCV
+BLOCK = 64  # pixels of a row that are skipped at once if none of them is marked
 
 
 def dilate(mask: np.ndarray, radius: int, shape: Shape = "ellipse") -> np.ndarray:
@@ -24,16 +24,10 @@ def dilate(mask: np.ndarray, radius: int, shape: Shape = "ellipse") -> np.ndarra
     """
     if not radius:
         return mask
-    if mask.ndim > 2:
-        new = changed(mask)
-        return np.stack(in_threads(lambda one: dilate(one, radius, shape), mask[new]))[np.cumsum(new) - 1]
-    box, widened = bounding_box(mask), np.zeros(mask.shape, bool)
-    if box and (shape == "square" or radius < FEW):
-        region = box.expanded(radius, radius, *mask.shape[::-1]).slices  # the part of the frame that can change
-        element = np.abs(np.arange(-radius, radius + 1)) <= _half_widths(radius, shape)[:, None]
-        widened[region] = cv2.dilate(mask[region].astype(np.uint8), element.view(np.uint8)).view(bool)
-    elif box:
-        _paint_runs(_runs(mask, box), _half_widths(radius, shape), widened)
+    masks, widened = read_only(np.asarray(mask, bool)), np.zeros(mask.shape, bool)
+    frames = prod(mask.shape[:-2]), *mask.shape[-2:]
+    arrays = masks.view(np.uint8).reshape(frames), _half_widths(radius, shape), widened.reshape(frames)
+    run_in_ranges(_widen, frames[0], *arrays)
     return widened
 
 
@@ -45,24 +39,39 @@ def _half_widths(radius: int, shape: Shape) -> np.ndarray:
     return np.asarray(widths[shape], np.int64)
 
 
-def _runs(mask: np.ndarray, box: Box) -> np.ndarray:
-    """int64 (N, 3): row, start and stop of each run of True pixels, all of which lie in the box."""
-    padded = np.zeros((box.height, box.width + 2), bool)
-    padded[:, 1:-1] = mask[box.slices]
-    rows, columns = np.divmod(np.flatnonzero(padded.ravel()[1:] != padded.ravel()[:-1]), box.width + 2)
-    return np.column_stack([rows[::2] + box.y, columns.reshape(-1, 2) + box.x])
-
-
 @kernel
-def _paint_runs(runs, half_widths, widened):  # type: ignore[no-untyped-def]
-    """The time grows with the radius and the length of the outline; that of OpenCV with the areas of both."""
-    (H, W), radius = widened.shape, len(half_widths) // 2
-    for k in range(len(runs)):
-        y, start, stop = runs[k]
-        for row in range(max(0, y - radius), min(H, y + radius + 1)):
-            half = half_widths[row - y + radius]
-            for x in range(np.uint64(max(0, start - half)), np.uint64(min(W, stop + half))):
-                widened[np.uint64(row), x] = True
+def _widen(start, stop, masks, half_widths, widened):  # type: ignore[no-untyped-def]
+    """Paint the shape along each run of pixels: the time grows with radius and outline, not with the areas."""
+    (_, H, W), radius = masks.shape, len(half_widths) // 2
+    for t in range(start, stop):
+        for y in range(H):
+            last = np.int64(0)
+            while last < W:
+                first, last = next_run(masks[t, y], last, 2 * half_widths[0])
+                for row in range(max(0, y - radius), min(H, y + radius + 1) if first < W else 0):
+                    half, line = half_widths[row - y + radius], widened[t, row]
+                    for x in range(np.uint64(max(0, first - half)), np.uint64(min(W, last + half))):
+                        line[x] = True
+
+
+@inner
+def next_run(line, start, gap):  # type: ignore[no-untyped-def]
+    """Start and stop of the next marked pixels, with gaps of up to so many; the start is the line's end if none is."""
+    while start + BLOCK <= len(line):
+        marked = np.uint8(0)
+        for x in range(BLOCK):
+            marked = np.uint8(marked | line[np.uint64(start + x)])
+        if marked:
+            break
+        start += BLOCK
+    while start < len(line) and not line[np.uint64(start)]:
+        start += 1
+    stop = x = start
+    while x < len(line) and x <= stop + gap:
+        x += 1
+        if line[np.uint64(x - 1)]:
+            stop = x
+    return start, stop
 
 
 def changed(masks: np.ndarray) -> np.ndarray:
@@ -76,8 +85,30 @@ def changed(masks: np.ndarray) -> np.ndarray:
 
 def bounding_box(mask: np.ndarray) -> Box | None:
     """The smallest box that holds every True pixel of bool (H, W); None where there is none."""
-    x, y, width, height = cv2.boundingRect(np.ascontiguousarray(mask).view(np.uint8))
-    return Box(x, y, width, height) if width else None
+    x, y, right, bottom = _bounds(read_only(mask).view(np.uint8), np.zeros(mask.shape[1], np.uint8))
+    return Box(x, y, right - x, bottom - y) if bottom else None
+
+
+@kernel
+def _bounds(mask, columns):  # type: ignore[no-untyped-def]
+    """Left, top, right and bottom; columns (W,): zeros, to work in."""
+    (top, left), right, bottom = mask.shape, 0, 0
+    for y in range(len(mask)):
+        marked = np.uint8(0)
+        for x in range(len(columns)):
+            marked = np.uint8(marked | mask[y, x])
+            columns[x] |= mask[y, x]
+        if marked:
+            top, bottom = min(top, y), y + 1
+    for x in range(len(columns)):
+        if columns[x]:
+            left, right = min(left, x), x + 1
+    return left, top, right, bottom
+
+
+def areas(masks: np.ndarray) -> np.ndarray:
+    """int64 (T,): the pixels of each of the masks bool (T, H, W); ten times as fast as their sum."""
+    return np.array([np.count_nonzero(mask) for mask in masks], np.int64)
 
 
 def centre_of_mass(mask: np.ndarray) -> np.ndarray:
@@ -113,5 +144,10 @@ def parts_at(mask: np.ndarray, region: np.ndarray) -> np.ndarray:
 
 def without_pinholes(mask: np.ndarray, largest: float) -> np.ndarray:
     """bool (H, W): a mask with the holes in it that have at most `largest` pixels."""
-    _, labels, statistics, _ = cv2.connectedComponentsWithStats((~mask).view(np.uint8), connectivity=4)
-    return np.asarray(mask | (statistics[:, cv2.CC_STAT_AREA] <= largest)[labels])
+    filled = mask.copy()
+    if box := bounding_box(mask):
+        margin = int(largest / min(box.width, box.height)) + 1  # what reaches across it is larger
+        region = box.expanded(margin, margin, *mask.shape[::-1]).slices
+        _, labels = cv2.connectedComponents((~mask[region]).view(np.uint8), connectivity=4)
+        filled[region] |= (np.bincount(labels.ravel()) <= largest).take(labels)
+    return filled

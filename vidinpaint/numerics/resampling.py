@@ -27,3 +27,9 @@ def warped(picture: np.ndarray, flow: np.ndarray, border: int = cv2.BORDER_REPLI
     """
     relative = cv2.INTER_LINEAR | cv2.WARP_RELATIVE_MAP
     return np.asarray(cv2.remap(picture, flow, None, relative, borderMode=border))  # type: ignore[call-overload]
+
+
+def resized_flow(flow: np.ndarray, shape: tuple[int, ...], out: np.ndarray | None = None) -> np.ndarray:
+    """The flow float32 (h, w, 2) for pictures of another height and width; written into `out`, if given."""
+    factors = np.diag([shape[1] / flow.shape[1], shape[0] / flow.shape[0]])
+    return np.asarray(cv2.resize(cv2.transform(flow, factors), (shape[1], shape[0]), out))

@@ -55,6 +55,13 @@ def frame_by_frame(function: Callable[..., tuple[np.ndarray, ...]], *arrays: np.
     return tuple(results)
 
 
+def copied(frames: np.ndarray) -> np.ndarray:
+    """A copy of a large array (T, ...), made by all threads."""
+    copy, parts = np.empty(frames.shape, frames.dtype), numba.get_num_threads()
+    shared_out(lambda two: np.copyto(*two), zip(np.array_split(copy, parts), np.array_split(frames, parts)))
+    return copy
+
+
 def made_ahead(items: Iterator[_Item], count: int) -> Iterator[_Item]:
     """The same items, of which up to `count` are made in a thread of their own while the last one is used."""
     with ThreadPoolExecutor(1) as maker:

@@ -11,7 +11,6 @@ from functools import cache
 import numpy as np
 
 from vidinpaint.numerics.kernels import inner, kernel
-from vidinpaint.numerics.threads import shared_out
 
 BLOCK = 9  # pixels, of 36 rows; smaller blocks match everywhere by chance, larger ones fail in fast zooms
 INCLUDED_WEIGHT = 0.7  # share of the total weight that is used; the rest may belong to objects that jump
@@ -29,8 +28,7 @@ def picture_difference(one: np.ndarray, other: np.ndarray, search: int = SEARCH)
     search: pixels of the largest shift. Default: SEARCH
     """
     side = min(BLOCK, *one.shape)
-    both = shared_out(lambda pair: _unmatched(*pair, side, search), ((one, other), (other, one)))
-    blocks = np.concatenate(both)
+    blocks = np.concatenate([_unmatched(one, other, side, search), _unmatched(other, one, side, search)])
     unmatched, weight = blocks[np.argsort(blocks[:, 0], kind="stable")].T
     before = np.cumsum(weight) - weight
     used = np.clip(INCLUDED_WEIGHT * weight.sum() - before, 0, weight)  # the best blocks, the last of them in part
@@ -72,8 +70,9 @@ def _match_blocks(picture, other, side, shifts, blocks):  # type: ignore[no-unty
                 continue
             first, second, pixels = 0.0, 0.0, 0
             for row in range(side):
+                own, moved = picture[np.uint64(top + row)], other[np.uint64(y + row)]
                 for column in range(side):
-                    step = picture[top + row, left + column] - other[y + row, x + column]
+                    step = own[np.uint64(left + column)] - moved[np.uint64(x + column)]
                     first += step
                     second += step * step
                 pixels += side

@@ -9,7 +9,7 @@ Image Editing, section 2; the fade keeps the brightness of the inside). This clo
 import cv2
 import numpy as np
 
-from vidinpaint.core.canvas import Canvas, Source
+from vidinpaint.core.canvas import Canvas
 from vidinpaint.numerics.laplace import smooth_interpolation
 from vidinpaint.numerics.morphology import bounding_box, dilate
 from vidinpaint.numerics.threads import in_threads
@@ -22,7 +22,7 @@ def close_borders(canvas: Canvas, reach: float) -> Canvas:
 
     reach: distance in pixels over which the membrane falls by a factor of e; 0 or less returns the same canvas
     """
-    inpainted = canvas.source != Source.ORIGINAL
+    inpainted = canvas.inpainted
     if reach <= 0 or not inpainted.any():
         return canvas
     pixels, shape = canvas.pixels.copy(), inpainted.shape[:0:-1]

@@ -15,7 +15,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.numerics.channels import pixels_where
-from vidinpaint.numerics.threads import frame_by_frame, in_threads
+from vidinpaint.numerics.threads import copied, frame_by_frame, in_threads
 from vidinpaint.propagation.exposure_change import Change, Motion, Thumbnail, change_between
 
 DISTANCES = (1, 3)
@@ -70,7 +70,7 @@ class Levels:
         """Each frame in its own exposure: inpainted pixels (bool (T, H, W)) changed back, all others from frames."""
         if not len(self.changed):
             return pixels
-        restored = pixels.copy()
+        restored = copied(pixels)
 
         def restore(t: int) -> None:
             line = np.column_stack([np.eye(3), -self.offset[t]]) / self.gain[t, :, None]
@@ -130,8 +130,11 @@ def _to_reference(gain: np.ndarray, offset: np.ndarray, tones: np.ndarray) -> Le
 
 def _tones(small: Sequence[Thumbnail]) -> np.ndarray:
     """float64 (3, 3): dark, middle and bright colours of all known pixels; grey if there are none."""
-    known = np.concatenate([thumbnail.pixels[thumbnail.known] for thumbnail in small])
-    return np.quantile(known, (0.1, 0.5, 0.9), axis=0) if len(known) else np.full((3, 3), 0.5)
+    known = np.concatenate(
+        [thumbnail.pixels.reshape(-1, 3).compress(thumbnail.known.ravel(), 0) for thumbnail in small]
+    )
+    ranks = [int(share * len(known)) for share in (0.1, 0.5, 0.9)]
+    return np.sort(known, 0)[ranks].astype(np.float64) if len(known) else np.full((3, 3), 0.5)
 
 
 def _solve(T: int, changes: dict[tuple[int, int], Change | None]) -> tuple[np.ndarray, np.ndarray]:

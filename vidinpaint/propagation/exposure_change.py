@@ -13,9 +13,10 @@ from functools import cached_property
 import cv2
 import numpy as np
 
-from vidinpaint.numerics.kernels import kernel
+from vidinpaint.numerics.kernels import kernel, vector_inner, vector_kernel
 from vidinpaint.numerics.laplace import push_pull
-from vidinpaint.numerics.median import median
+from vidinpaint.numerics.median import median, robust_deviation
+from vidinpaint.numerics.resampling import warped
 
 Motion = Callable[[np.ndarray, np.ndarray], np.ndarray]
 """Flow float32 (h, w, 2) from one grey picture uint8 (h, w) to another."""
@@ -64,6 +65,11 @@ class Thumbnail:
     def moments(self) -> np.ndarray:
         """float64 (2, 3): mean and standard deviation of the known pixels; 0 without any."""
         return np.hstack(cv2.meanStdDev(self.pixels, mask=self.known.view(np.uint8))).T
+
+    @cached_property
+    def with_known(self) -> np.ndarray:
+        """float32 (h, w, 4): the pixels, and 1 where they are known."""
+        return np.dstack([self.pixels, self.known])
 
     @property
     def blank(self) -> bool:
@@ -125,11 +131,13 @@ def _change_of_blank(first: Thumbnail, second: Thumbnail) -> Change | None:
 def _measured(first: Thumbnail, second: Thumbnail, flow: np.ndarray) -> tuple[Change | None, np.ndarray]:
     """The change measured along a flow, and the residual of each pair of colours (N,)."""
     pairs, covered = _pairs(first, second, flow)
-    if len(pairs) < MIN_PAIRS or covered < MIN_SEEN:
+    if pairs.shape[1] < MIN_PAIRS or covered < MIN_SEEN:
         return None, np.ones(1)
-    gain, offset, mean, residual = _line(pairs, median(pairs[:, 3:] - pairs[:, :3]))
-    unchanged = median(np.abs(pairs[:, 3:] - pairs[:, :3]).max(1))
-    return Change(gain, offset, mean, 1.0, float(unchanged / max(median(residual), EXACT))), residual
+    difference = pairs[3:] - pairs[:3]
+    line, residuals = np.stack([np.ones(3), median(difference.T), np.zeros(3)]), np.empty_like(difference)
+    _fit_robustly(pairs, residuals, np.empty(pairs.shape[1]), line)
+    unchanged, residual = median(np.abs(difference).max(0)), residuals.max(0)
+    return Change(line[0], line[1], line[2], 1.0, float(unchanged / max(median(residual), EXACT))), residual
 
 
 def _even(pixels: np.ndarray) -> np.ndarray:
@@ -141,75 +149,60 @@ def _even(pixels: np.ndarray) -> np.ndarray:
 
 
 def _pairs(first: Thumbnail, second: Thumbnail, flow: np.ndarray) -> tuple[np.ndarray, float]:
-    """Colours of both float64 (N, 6), averaged over blocks, and the share of the known pixels that they cover.
+    """Colours of both float64 (6, N), averaged over blocks, and the share of the known pixels that they cover.
 
     Both are sampled half way along the flow: sampling lowers contrast, and must lower it equally in both.
     """
-    first_pixels, first_known = _sampled(first, flow * np.float32(-0.5))
-    second_pixels, second_known = _sampled(second, flow * np.float32(0.5))
-    usable = first_known & second_known & _is_below(first_pixels, MAX_LEVEL) & _is_below(second_pixels, MAX_LEVEL)
-    weight = usable.astype(np.float32)
-    share = _averaged(weight)
-    colours = np.dstack([_averaged(picture * weight[..., None]) for picture in (first_pixels, second_pixels)])
-    enough = share > 0.5
-    pairs = (colours[enough] / share[enough][:, None]).astype(np.float64)
-    return pairs, float(usable.sum() / max(1, first.known.sum()))
-
-
-def _sampled(thumbnail: Thumbnail, flow: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
-    """The thumbnail's pixels at the ends of the flow, and whether they are known."""
-    if not flow.any():
-        return thumbnail.pixels, thumbnail.known
-    height, width = thumbnail.known.shape
-    x = np.arange(width, dtype=np.float32) + flow[..., 0]
-    y = np.arange(height, dtype=np.float32)[:, None] + flow[..., 1]
-    pixels = cv2.remap(thumbnail.pixels, x, y, cv2.INTER_LINEAR, borderMode=cv2.BORDER_REPLICATE)
-    known = cv2.remap(thumbnail.known.astype(np.float32), x, y, cv2.INTER_LINEAR, borderMode=cv2.BORDER_CONSTANT)
-    return pixels, known > 0.99
-
-
-def _is_below(pixels: np.ndarray, level: float) -> np.ndarray:
-    """bool (h, w): whether all three channels are below a level."""
-    red, green, blue = np.moveaxis(pixels < level, -1, 0)
-    return np.asarray(red & green & blue)
-
-
-def _averaged(values: np.ndarray) -> np.ndarray:
-    """Means over BLOCK x BLOCK, zero outside, at every STRIDE-th pixel."""
-    return cv2.blur(values, (BLOCK, BLOCK), borderType=cv2.BORDER_CONSTANT)[::STRIDE, ::STRIDE]
-
-
-def _line(pairs: np.ndarray, offset: np.ndarray) -> tuple[np.ndarray, np.ndarray, np.ndarray, np.ndarray]:
-    """Gain, offset, mean (3,) of b = gain a + offset over pairs (N, 6), and the residuals (N,)."""
-    line = np.stack([np.ones(3), offset, np.zeros(3)])
-    weight = np.empty(len(pairs))
-    for _ in range(ROUNDS):
-        residual = np.abs(pairs[:, 3:] - line[0] * pairs[:, :3] - line[1])
-        noise = np.maximum(1.4826 * median(residual), MIN_NOISE) ** 2
-        _fit_line(pairs, residual, noise, weight, line)
-    gain, offset, mean = line
-    return gain, offset, mean, np.abs(pairs[:, 3:] - gain * pairs[:, :3] - offset).max(1)
+    one, other = (
+        warped(picture.with_known, flow * np.float32(share), cv2.BORDER_CONSTANT)
+        for picture, share in ((first, -0.5), (second, 0.5))
+    )
+    cells = np.zeros((len(flow) // STRIDE + 1, flow.shape[1] // STRIDE + 1, 7))
+    usable = _add_usable(one, other, cells)
+    sums = cv2.boxFilter(cells, -1, (BLOCK // STRIDE,) * 2, normalize=False, borderType=cv2.BORDER_CONSTANT)
+    enough = sums[sums[..., 6] > BLOCK**2 / 2].T.copy()
+    return enough[:6] / enough[6], usable / max(1, np.count_nonzero(first.known))
 
 
 @kernel
-def _fit_line(pairs, residual, noise, weight, line):  # type: ignore[no-untyped-def]
-    """Gain, offset and mean (3, 3) that fit the pairs with weights by their last residuals (N, 3)."""
-    total = 0.0
-    for pair in range(len(pairs)):
-        weight[pair] = 1.0
-        for channel in range(3):
-            ratio = residual[pair, channel] ** 2 / (4 * noise[channel])
-            weight[pair] = min(weight[pair], 1 / (1 + ratio) ** 2)
-        total += weight[pair]
-    for channel in range(3):
-        mean, other, square, other_square = 0.0, 0.0, 0.0, 0.0
-        for pair in range(len(pairs)):
-            share, first, second = weight[pair] / total, pairs[pair, channel], pairs[pair, channel + 3]
-            mean += share * first
-            other += share * second
-            square += share * first * first
-            other_square += share * second * second
-        spread, other_spread = FLAT * FLAT + square - mean * mean, FLAT * FLAT + other_square - other * other
-        line[0, channel] = np.sqrt(other_spread / spread)
-        line[1, channel] = other - line[0, channel] * mean
-        line[2, channel] = mean
+def _add_usable(first, second, cells):  # type: ignore[no-untyped-def]
+    """Add both colours and 1 to the nearest cell for each pixel that both know and do not clip; returns how many."""
+    count = 0
+    for y in range(first.shape[0]):
+        for x in range(first.shape[1]):
+            a, b, cell = first[y, x], second[y, x], cells[(y + STRIDE // 2) // STRIDE, (x + STRIDE // 2) // STRIDE]
+            if min(a[3], b[3]) > 0.99 and max(a[0], a[1], a[2], b[0], b[1], b[2]) < MAX_LEVEL:
+                for c in range(3):
+                    cell[c] += a[c]
+                    cell[c + 3] += b[c]
+                cell[6] += 1
+                count += 1
+    return count
+
+
+@vector_kernel
+def _fit_robustly(pairs, residuals, weight, line):  # type: ignore[no-untyped-def]
+    """Improve gain, offset and mean (3, 3) of b = gain a + offset over pairs (6, N), and write the residuals (3, N)."""
+    for number in range(ROUNDS + 1):
+        if number:
+            _fit_line(pairs, weight, line)
+        for c in range(3):
+            residual, gain, offset = residuals[c], line[0, c], line[1, c]
+            for k in range(len(weight)):
+                residual[k] = abs(pairs[c + 3, k] - gain * pairs[c, k] - offset)
+            scale = 0.5 / robust_deviation(residual, MIN_NOISE)
+            for k in range(len(weight)):
+                weight[k] = min(weight[k] if c else 1.0, 1 / (1 + (scale * residual[k]) ** 2) ** 2)
+
+
+@vector_inner
+def _fit_line(pairs, weight, line):  # type: ignore[no-untyped-def]
+    for c in range(3):
+        total, mean, other, square, other_square = 0.0, 0.0, 0.0, 0.0, 0.0
+        for k in range(len(weight)):
+            share, first, second = weight[k], pairs[c, k], pairs[c + 3, k]
+            total, mean, other = total + share, mean + share * first, other + share * second
+            square, other_square = square + share * first * first, other_square + share * second * second
+        mean, other = mean / total, other / total
+        line[0, c] = np.sqrt((FLAT**2 + other_square / total - other**2) / (FLAT**2 + square / total - mean**2))
+        line[1, c], line[2, c] = other - line[0, c] * mean, mean

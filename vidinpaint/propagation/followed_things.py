@@ -10,6 +10,7 @@ import numpy as np
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.window import Box
 from vidinpaint.numerics.laplace import push_pull
+from vidinpaint.numerics.median import median
 from vidinpaint.numerics.morphology import bounding_box, dilate
 from vidinpaint.numerics.threads import in_threads
 
@@ -72,16 +73,18 @@ class Greys:
         corners = cv2.goodFeaturesToTrack(self[first][box.slices], MOST_POINTS, QUALITY, DISTANCE, mask=where)
         if corners is None:
             return None
-        corners += np.array([box.x, box.y], np.float32)
+        margin = (WINDOW << LEVELS) + int(np.abs(guess).max())
+        seen = box.expanded(margin, margin, *region.shape[::-1])  # OpenCV makes pyramids of all that it is given
+        corners += np.array([box.x - seen.x, box.y - seen.y], np.float32)
         start = (corners + guess).astype(np.float32)
         found, status, _ = cv2.calcOpticalFlowPyrLK(
-            self[first], self[second], corners, start, winSize=(WINDOW, WINDOW), maxLevel=LEVELS,
-            flags=cv2.OPTFLOW_USE_INITIAL_FLOW,
+            self[first][seen.slices], self[second][seen.slices], corners, start, winSize=(WINDOW, WINDOW),
+            maxLevel=LEVELS, flags=cv2.OPTFLOW_USE_INITIAL_FLOW,
         )  # fmt: skip
         motion = (found - corners)[status[:, 0] > 0][:, 0]
         if ground is not None:
             motion = motion[np.hypot(*(motion - ground).T) > MIN_OWN]
-        return np.median(motion, 0).astype(np.float32) if len(motion) >= MIN_POINTS else None
+        return median(motion).astype(np.float32) if len(motion) >= MIN_POINTS else None
 
 
 def follow_things(greys: Greys, masks: np.ndarray, flow: FlowPair) -> Iterator[FollowedThing]:
@@ -94,7 +97,7 @@ def follow_things(greys: Greys, masks: np.ndarray, flow: FlowPair) -> Iterator[F
         return
     labels = in_threads(lambda things: cv2.connectedComponents(things.astype(np.uint8))[1], passing)
     for t, (label, mask) in enumerate(zip(labels, dilate(masks, TOUCHING))):
-        for number in np.unique(label[mask & (label > 0)]):
+        for number in np.unique(label[mask & (label > 0)]).tolist():
             if np.count_nonzero(label == number) >= MIN_AREA:  # 0 if it was followed from an earlier frame
                 thing = _follow(greys, flow, labels, t, label == number)
                 if _is_certain(thing):
@@ -148,7 +151,7 @@ def _ground_motion(flow: FlowPair, t: int, direction: int, region: np.ndarray) -
     """float32 (2,): where something passes by, the flow is that of the ground."""
     field, every = flow.forward[t] if direction > 0 else flow.backward[t - 1], max(1, SAMPLED // flow.step)
     samples = field[::every, ::every][region[:: every * flow.step, :: every * flow.step]]
-    return np.median(samples, 0).astype(np.float32) if len(samples) else np.zeros(2, np.float32)
+    return median(samples).astype(np.float32) if len(samples) else np.zeros(2, np.float32)
 
 
 def _box_of(region: np.ndarray) -> Box:
@@ -168,6 +171,6 @@ def _next_region(label: np.ndarray, expected: np.ndarray) -> np.ndarray:
     counts[:1] = 0
     if not counts.any():
         return expected  # hidden, or at rest for a moment
-    region = label == counts.argmax()
+    region = label == int(counts.argmax())
     label[region] = 0
     return np.asarray(region)

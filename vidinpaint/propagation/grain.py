@@ -15,10 +15,10 @@ import numpy as np
 
 from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.core.flow_pair import FlowPair
-from vidinpaint.numerics.channels import channel_mean, per_channel
+from vidinpaint.numerics.channels import channel_mean, per_channel, pixels_where
 from vidinpaint.numerics.kernels import kernel, run_in_ranges
-from vidinpaint.numerics.morphology import dilate
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.morphology import bounding_box, dilate
+from vidinpaint.numerics.threads import copied, in_threads
 
 PLACE = 15  # pixels per side of a place, the area over which variance is measured
 RING = 40  # pixels around the masks where noise is measured
@@ -54,8 +54,8 @@ def add_grain(
     seed      of the noise
     flow      motion of the picture; None: all of it is taken to rest
     """
-    inpainted = canvas.source != Source.ORIGINAL
-    lacks_noise = inpainted & (canvas.source != Source.UNBLENDED)  # un-blended pixels keep some of their own
+    inpainted = canvas.inpainted
+    lacks_noise = inpainted & ~canvas.is_from(Source.UNBLENDED)  # un-blended pixels keep some of their own
     if strength == 0 or not lacks_noise.any():
         return canvas
     noise = measure_noise(canvas.pixels, inpainted, flow)
@@ -68,15 +68,15 @@ def add_grain(
     if not missing.any():
         return canvas
     corner = (place[0] + rows.start, place[1] + columns.start)
-    root = _root(noise).T.astype(np.float32)
-    pixels = canvas.pixels.copy()
+    root = strength * _root(noise)
+    pixels = copied(canvas.pixels)
 
     def add(t: int) -> None:  # frame by frame: crops are large
-        deviation, lacking = missing[t], missing[t] > 0
-        if lacking.any():
-            added = _field(first + t, corner, (1, *deviation.shape), noise.correlation, seed)[0][lacking] @ root
-            view = pixels[t][rows, columns]
-            view[lacking] = np.clip(view[lacking] + np.float32(strength) * deviation[lacking][:, None] * added, 0, 1)
+        if box := bounding_box(missing[t] > 0):
+            deviation, view = missing[t][box.slices], pixels[t][rows, columns][box.slices]
+            own = corner[0] + box.y, corner[1] + box.x
+            added = cv2.transform(_field(first + t, own, (1, *deviation.shape), noise.correlation, seed)[0], root)
+            view[:] = pixels_where(deviation > 0, np.clip(view + per_channel(deviation) * added, 0, 1), view)
 
     in_threads(add, range(len(missing)))
     return Canvas(pixels, canvas.source)
@@ -97,21 +97,26 @@ def measure_noise(pixels: np.ndarray, inpainted: np.ndarray, flow: FlowPair | No
     limit = float(np.quantile(np.concatenate(places), CALM))
     if limit / 2 < MIN_NOISE**2:
         return None
-    products, down, across = np.zeros((3, 3)), np.zeros(2), np.zeros(2)
-    count = 0
-    for difference, ring, variance in measured:
-        calm = ring & (variance <= MAX_RATIO * limit)
-        residual = np.where(calm[..., None], difference - _mean(difference, calm), np.float32(0)).astype(np.float64)
-        count += int(calm.sum())
-        products += np.einsum("yxc,yxd->cd", residual, residual)
-        for sums, one, other, both in (
-            (down, residual[1:], residual[:-1], calm[1:] & calm[:-1]),
-            (across, residual[:, 1:], residual[:, :-1], calm[:, 1:] & calm[:, :-1]),
-        ):
-            sums += (float((one * other)[both].sum()), float((one**2 + other**2)[both].sum() / 2))
+    sums = in_threads(lambda one: _products(one[0], one[1] & (one[2] <= MAX_RATIO * limit)), measured)
+    count, products, down, across = (np.sum(each, 0) for each in zip(*sums))
     shape = products / max(count, 1)
     covariance = shape * (limit / max(shape.trace() / 3, 1e-12)) / 2  # two frames' noise is in a difference
     return Noise(covariance, np.array([sums[0] / max(sums[1], 1e-12) for sums in (down, across)]))
+
+
+def _products(difference: np.ndarray, calm: np.ndarray) -> tuple[int, np.ndarray, np.ndarray, np.ndarray]:
+    """The calm pixels, and sums over their noise: products of channels; of neighbours and squares, down and across."""
+    residual = np.pad(difference - _mean(difference, calm), ((0, 1), (0, 1), (0, 0))).reshape(-1, 3)
+    counted = np.pad(calm, (0, 1))
+    places = np.flatnonzero(counted)
+
+    def with_neighbour(step: int) -> np.ndarray:
+        both = places[counted.take(places + step)]
+        one, other = (residual.take(each, 0).astype(np.float64) for each in (both, both + step))
+        return np.array([(one * other).sum(), (one**2 + other**2).sum() / 2])
+
+    own = residual.take(places, 0).astype(np.float64)
+    return len(own), np.einsum("kc,kd->cd", own, own), with_neighbour(counted.shape[1]), with_neighbour(1)
 
 
 def _around(

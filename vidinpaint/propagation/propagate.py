@@ -6,6 +6,7 @@ import numpy as np
 
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.numerics.mask_pixels import MaskPixels
+from vidinpaint.numerics.morphology import areas
 from vidinpaint.propagation.agreement import is_doubtful, local_difference
 from vidinpaint.propagation.fuse import candidate_weights, fuse, has_any
 from vidinpaint.propagation.lasting_sources import prefer_lasting
@@ -60,7 +61,7 @@ def propagate_once(
 def _parts(unknown: np.ndarray, frames: slice) -> list[slice]:
     """The frames in parts of `CHUNK` unknown pixels, or of one frame that has more."""
     start, stop, _ = frames.indices(len(unknown))
-    before = np.cumsum([np.count_nonzero(unknown[t]) for t in range(start, stop)]) // (CHUNK + 1)
+    before = np.cumsum(areas(unknown[frames])) // (CHUNK + 1)
     bounds = [start, *(start + 1 + np.flatnonzero(np.diff(before))).tolist(), stop]
     return [slice(first, last) for first, last in pairwise(bounds)]
 
@@ -89,4 +90,4 @@ def _propagate_part(
     if mismatch is not None:
         measure_mismatch(pixels, hidden, mask_pixels, candidates, weights, mismatch)
     close_seams(pixels, hidden, mask_pixels, index, candidates, weights, fuse(candidates, weights), difference)
-    unknown[mask_pixels.t, mask_pixels.y, mask_pixels.x] = ~has_any(weights)
+    unknown[index >= 0] = ~has_any(weights)

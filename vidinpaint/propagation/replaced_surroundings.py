@@ -7,7 +7,7 @@ are known there, so their difference is the step itself, and no edge of the scen
 
 import numpy as np
 
-from vidinpaint.numerics.channels import channel_max, channel_min, per_channel
+from vidinpaint.numerics.channels import channel_max, channel_min, per_channel, pixels_where
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.local_mean import local_mean
 from vidinpaint.numerics.morphology import bounding_box, dilate, distance_outside
@@ -41,6 +41,6 @@ def _correction(step: np.ndarray, mask: np.ndarray) -> np.ndarray:
     """float32 (H, W, 3), 0 outside the mask; step float32 (H, W, 3) counts only beside it."""
     border = dilate(mask, BORDER, "square") & ~mask
     most = np.select([channel_min(step) > 0, channel_max(step) < 0], [MAX_HAZE, MAX_SHADE], MAX_STEP)
-    faint = np.where((border & (channel_max(np.abs(step)) < most))[..., None], step, np.float32(0))
+    faint = pixels_where(border & (channel_max(np.abs(step)) < most), step, np.zeros_like(step))
     mean = local_mean(faint, border, SIGMA)
     return np.asarray(push_pull(mean, border) * per_channel(mask * np.exp((1 - distance_outside(mask)) / REACH)))

@@ -8,9 +8,9 @@ view. Where it is, no motion needs to be estimated, and no trace through many fr
 import cv2
 import numpy as np
 
-from vidinpaint.numerics.kernels import allocating_kernel, kernel, run_in_ranges
+from vidinpaint.numerics.kernels import kernel, run_in_ranges
 from vidinpaint.numerics.morphology import dilate
-from vidinpaint.numerics.same_view import compare_views
+from vidinpaint.numerics.same_view import View
 from vidinpaint.numerics.threads import in_threads
 
 SAMPLES = 21  # frames of which the typical picture is the median, spread over the window
@@ -42,18 +42,21 @@ def resting_places(frames: np.ndarray, masks: np.ndarray) -> np.ndarray:
         return cv2.cvtColor(frames[t], cv2.COLOR_RGB2GRAY) * np.float32(255)
 
     samples = np.unique(np.linspace(0, len(frames) - 1, SAMPLES).astype(int))
-    typical = np.empty(masks.shape[1:], np.float32)
+    typical = np.zeros(masks.shape[1:], np.float32)
     run_in_ranges(_median, len(typical), np.stack(in_threads(grey, samples)), masks[samples], typical)
-    return np.stack(in_threads(lambda t: _resting_in(grey(t), ~masks[t], typical), range(len(frames))))
+    shown, view = typical >= 0, View(typical, ~dilate(typical < 0, 1))
+
+    def of_frame(t: int) -> np.ndarray:
+        own, known = grey(t), shown & ~masks[t]
+        equal, shift = view.compared_with(own, known)
+        rests = equal >= MIN_EQUAL_SHARE and shift <= MAX_SHIFT
+        return _resting_in(own, known, typical) if rests else np.zeros_like(known)
+
+    return np.stack(in_threads(of_frame, range(len(frames))))
 
 
 def _resting_in(grey: np.ndarray, known: np.ndarray, typical: np.ndarray) -> np.ndarray:
-    """`resting_places` of one frame; typical is negative where no frame shows anything."""
-    shown = typical >= 0
-    known = known & shown
-    equal, shift = compare_views(typical, grey, known & ~dilate(~shown, 1))
-    if equal < MIN_EQUAL_SHARE or shift > MAX_SHIFT:
-        return np.zeros(known.shape, bool)
+    """`resting_places` of one frame whose camera rests; known: in both pictures."""
     share = cv2.blur(known.astype(np.float32), (BLOCK, BLOCK))
     difference = np.abs(cv2.blur(np.where(known, grey - typical, np.float32(0)), (BLOCK, BLOCK)))
     moving = known & (difference > MAX_DIFFERENCE * np.maximum(share, 0.25))
@@ -63,24 +66,26 @@ def _resting_in(grey: np.ndarray, known: np.ndarray, typical: np.ndarray) -> np.
     return np.asarray(away > 2 * depth + CLEAR)
 
 
-@allocating_kernel
+@kernel
 def _median(start, stop, greys, masks, typical):  # type: ignore[no-untyped-def]
-    """typical (H, W): the median of what is known at each place of greys (T, H, W), -1 where nothing is."""
+    """typical (H, W), zeros: the median of what is known at each place of greys (T, H, W), -1 where nothing is.
+
+    The greys are sorted in place, whole rows at a time and without branches, as vector instructions need it.
+    """
     T, _, W = masks.shape
-    values = np.empty(T, np.float32)
     for y in range(start, stop):
+        counts = typical[y]
+        for t in range(T):
+            new = greys[t, y]
+            for x in range(W):
+                new[x] = np.float32(np.inf) if masks[t, y, x] else new[x]
+                counts[x] += np.float32(not masks[t, y, x])
+            for earlier in range(t):
+                old = greys[earlier, y]
+                for x in range(W):
+                    old[x], new[x] = min(old[x], new[x]), max(old[x], new[x])
         for x in range(W):
-            count = 0
-            for t in range(T):
-                if masks[t, y, x]:
-                    continue
-                place = count
-                while place > 0 and values[place - 1] > greys[t, y, x]:
-                    values[place] = values[place - 1]
-                    place -= 1
-                values[place] = greys[t, y, x]
-                count += 1
-            typical[y, x] = values[count // 2] if count else np.float32(-1)
+            typical[y, x] = greys[int(counts[x]) // 2, y, x] if counts[x] else np.float32(-1)
 
 
 @kernel
@@ -88,7 +93,11 @@ def _fill(start, stop, resting, pixels, unknown):  # type: ignore[no-untyped-def
     """Fill the rows start to stop; between two sources, colours change evenly over time."""
     T, _, W = unknown.shape
     for y in range(start, stop):
-        for x in range(W):
+        is_needed = False
+        for t in range(T):
+            for x in range(W):
+                is_needed |= unknown[t, y, x] & resting[t, y, x]
+        for x in range(W if is_needed else 0):
             before = -1
             for t in range(T + 1):
                 if t < T and (unknown[t, y, x] or not resting[t, y, x]):

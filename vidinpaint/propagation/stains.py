@@ -35,7 +35,10 @@ def stained(pixels: np.ndarray, masks: np.ndarray, flow: FlowPair) -> np.ndarray
     candidates = find_candidates(small, hidden, blocks, blocks.index_map(hidden.shape), flow.halved(), STRICT)
     weights = candidate_weights(candidates)
     change, found = np.zeros(hidden.shape, np.float32), np.zeros_like(hidden)
-    change[hidden], found[hidden] = channel_mean(fuse(candidates, weights) - small[hidden]), has_any(weights)
+    change[hidden], found[hidden] = (
+        channel_mean(fuse(candidates, weights) - small.reshape(-1, 3).compress(hidden.ravel(), 0)),
+        has_any(weights),
+    )
     return np.stack(in_threads(lambda one: _connected(*one), zip(masks, change, found & ~covered)))
 
 

@@ -10,6 +10,7 @@ import numpy as np
 
 from vidinpaint.core.errors import MaskCoverageError
 from vidinpaint.core.flow_pair import FlowPair
+from vidinpaint.numerics.morphology import areas
 from vidinpaint.propagation.mismatch import set_matching
 from vidinpaint.propagation.propagate import LENIENT, propagate_once
 
@@ -38,9 +39,9 @@ def synthesise_remaining(
     weights of the frames when key frames are selected; default: all the same.
     """
     origin = np.full(unknown.shape, -1, np.int16)
-    enough = max(MIN_PIXELS, MIN_SHARE * int(unknown.sum((1, 2)).max()))
+    enough = max(MIN_PIXELS, MIN_SHARE * int(areas(unknown).max()))
     for _ in range(KEY_FRAMES):
-        remaining = unknown.sum((1, 2))
+        remaining = areas(unknown)
         remaining[unknown.all((1, 2))] = 0  # an image method needs known pixels
         key = _key_frame(remaining * preference)
         if remaining[key] < enough:

@@ -55,27 +55,32 @@ def apart(things: np.ndarray, masks: np.ndarray) -> np.ndarray:
 class _Things:
     def __init__(self, differs: np.ndarray, mask: np.ndarray, apart: int) -> None:
         self._mask = mask
-        _, self._label, stats, _ = cv2.connectedComponentsWithStats(differs.astype(np.uint8))
-        self._area = stats[:, cv2.CC_STAT_AREA]
+        count, label = cv2.connectedComponents(differs.astype(np.uint8))
+        self._places = np.flatnonzero(differs)
+        self._label = label.take(self._places)
+        self._area = np.bincount(self._label, minlength=count)
         self._other = self._counted(dilate(mask, apart)) == 0
-        self._other[0] = False  # the background
 
     def _counted(self, where: np.ndarray) -> np.ndarray:
         """int (N,): pixels of each thing in a region bool (H, W)."""
-        return np.bincount(self._label[where], minlength=len(self._area))
+        return np.bincount(self._label[where.take(self._places)], minlength=len(self._area))
+
+    def _drawn(self, chosen: np.ndarray) -> np.ndarray:
+        """bool (H, W): some of the things, bool (N,)."""
+        drawn = np.zeros(self._mask.shape, bool)
+        drawn.put(self._places, chosen.take(self._label))
+        return drawn
 
     def recognise(self, before: "_Things") -> None:
         """What passes by in the frame before, or after, does so in this one."""
         self._other |= self._counted(before.others()) > SAME * self._area
-        self._other[0] = False
 
     def others(self) -> np.ndarray:
-        return np.asarray(self._other.take(self._label)) if self._other.any() else np.zeros_like(self._mask)
+        return self._drawn(self._other)
 
     def missed_parts(self) -> np.ndarray:
         own = ~self._other & (self._area < MAX_AREA * np.count_nonzero(self._mask))
-        own[0] = False
-        parts = own[self._label]
+        parts = self._drawn(own)
         return dilate(parts_at(dilate(self._mask, TOUCHING), parts) & parts, EDGE) & ~self._mask
 
 
@@ -107,7 +112,7 @@ def _difference(frame: np.ndarray, background: np.ndarray, compared: np.ndarray)
     height, width = frame.shape[:2]
     around, counted = cv2.copyMakeBorder(background, 1, 1, 1, 1, cv2.BORDER_REPLICATE), compared.astype(np.float32)
     shifted = (around[dy : dy + height, dx : dx + width] for dy in range(3) for dx in range(3))
-    totals = [_average(channel_max(cv2.absdiff(frame, one)) * counted) for one in shifted]
+    totals = (_average(channel_max(cv2.absdiff(frame, one)) * counted) for one in shifted)
     return np.asarray(reduce(np.minimum, totals) / np.maximum(_average(counted), np.float32(0.1)))
 
 

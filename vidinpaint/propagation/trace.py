@@ -6,6 +6,7 @@ comes between pixels that went on to one place, it goes there with them: the tim
 square.
 """
 
+from functools import partial
 from typing import NamedTuple
 
 import numpy as np
@@ -13,6 +14,7 @@ import numpy as np
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.numerics.kernels import inner, kernel, run_in_ranges
 from vidinpaint.numerics.mask_pixels import MaskPixels
+from vidinpaint.numerics.threads import shared_out
 from vidinpaint.numerics.warping import all_known, around, bilinear_hop, on_grid, sample_colour
 
 MAX_ACCELERATION = 3.0
@@ -20,6 +22,7 @@ MAX_ACCELERATION = 3.0
 rests starts to move, something that moves has covered it."""
 PARALLAX = 0.25  # of the speed of the camera, where that is more: what is near moves faster than what is far
 TOGETHER = 0.5  # pixels by which neighbours may move apart on the way to a source and still lead to one place
+AT_ONCE = 20_000  # pixels of a frame that are worth a thread of their own
 HALF = np.float32(0.5)
 MOST = np.float32(0.67)  # weight of the neighbours that must lead there; with .5 some traces end 2 pixels away
 
@@ -90,9 +93,17 @@ def find_candidates(
         flow.step,
         np.float32(threshold),
     )
-    counts = np.diff(mask_pixels.offsets)
-    for number, both in enumerate((counts[::-1] + counts).tolist()):
-        run_in_ranges(_trace, both, np.int64(number), unknown, mask_pixels.arrays, index, ways, candidates)
+    offsets, arrays = mask_pixels.offsets.tolist(), mask_pixels.arrays
+
+    def trace(t: int, side: int, start: int) -> None:
+        _trace(start, min(start + AT_ONCE, offsets[t + 1]), t, side, unknown, arrays, index, ways, candidates)
+
+    def one_way(side: int) -> None:
+        """Frames that are reached later come first: a trace ends where it meets others that went on to one place."""
+        for t in range(len(unknown))[:: 1 if side else -1]:
+            shared_out(partial(trace, t, side), range(offsets[t], offsets[t + 1], AT_ONCE))
+
+    shared_out(one_way, range(2))
     run_in_ranges(_sample, count, pixels, unknown, candidates)
     return candidates
 
@@ -103,23 +114,14 @@ def _allowed(camera: np.ndarray) -> np.ndarray:
 
 
 @kernel
-def _trace(start, stop, number, unknown, mask_pixels, index, ways, candidates):  # type: ignore[no-untyped-def]
-    """Trace the pixels of a frame forward, and those of another backward: together, they are numbered from 0.
-
-    Frames that are reached later come first, `number` 0: a trace ends where it meets others that went on to one place.
-    """
-    offsets, ys, xs = mask_pixels
+def _trace(start, stop, t, side, unknown, mask_pixels, index, ways, candidates):  # type: ignore[no-untyped-def]
+    """Trace the entries start to stop, all of frame t, forward (side 0) or backward (side 1)."""
+    _, ys, xs = mask_pixels
     frame, position, error, hops, _ = candidates
-    T, H, W = unknown.shape
-    last = T - 1 - number
-    ahead = offsets[last + 1] - offsets[last]
-    for entry in range(start, stop):
-        side = 0 if entry < ahead else 1
-        t, k = (last, offsets[last] + entry) if side == 0 else (number, offsets[number] + entry - ahead)
-        motion, disagreement = ways.motion[side], ways.disagreement[side]
-        camera, allowed = ways.camera[side], ways.allowed[side]
-        _, rows, columns = disagreement.shape
-        step = 1 - 2 * side
+    motion, disagreement = ways.motion[side], ways.disagreement[side]
+    camera, allowed = ways.camera[side], ways.allowed[side]
+    (T, H, W), (_, rows, columns), step = unknown.shape, disagreement.shape, 1 - 2 * side
+    for k in range(np.uint64(start), np.uint64(stop)):
         x, y = np.float32(xs[k]), np.float32(ys[k])
         total, frame_now, hops_now = np.float32(0), t, 0
         relative_x, relative_y = np.float32(0), np.float32(0)

@@ -57,14 +57,16 @@ class ReferenceSet:
 
     read        returns the frames to complete
     synthesise  (image float32 (h, w, 3), mask bool (h, w)) -> image, all of it known
+    has_plates  whether clean plates may be among the frames. Default: False
     """
 
-    def __init__(self, read: Callable[[], Sequence[ShotFrame]], synthesise: InpaintImage) -> None:
+    def __init__(
+        self, read: Callable[[], Sequence[ShotFrame]], synthesise: InpaintImage, has_plates: bool = False
+    ) -> None:
         self._read = read
-        self.synthesise = synthesise
+        self.synthesise, self.has_plates = synthesise, has_plates
         self._alignments = _Alignments()
         self._undisturbed: dict[int, float] = {}
-        self._masks: Mapping[int, np.ndarray] = {}
 
     @property
     def alignments(self) -> Homographies:
@@ -78,23 +80,13 @@ class ReferenceSet:
         """Start from the homographies that an earlier run has found, which takes half the time."""
         self._alignments = _Alignments(found)
 
-    def leave_to_window(self, masks: Mapping[int, np.ndarray]) -> None:
-        """Hide what a window masks, also shadows, and leave to it what no reference frame shows.
-
-        For a shot that is one window, before anything is completed: what its own frames show surrounds what is
-        synthesised. masks: bool (H, W) by the index of the frame.
-        """
-        self._masks = masks
-
     @cached_property
     def frames(self) -> tuple[ReferenceFrame, ...]:
         """All reference frames, completed."""
-        read = (replace(frame, mask=frame.mask | self._masks.get(frame.index, False)) for frame in self._read())
-        frames = self._judged([frame for frame in read if not frame.mask.all()])
+        frames = self._judged([frame for frame in self._read() if not frame.mask.all()])
         incomplete = tuple(ReferenceFrame.of(frame) for frame in frames)
         references = in_threads(partial(_complete, sources=incomplete, alignments=self._alignments), incomplete)
-        if not self._masks:
-            references = self._without_gaps(references)
+        references = self._without_gaps(references)
         return tuple(replace(reference, frame=_half_precision(reference.frame)) for reference in references)
 
     def _without_gaps(self, references: list[ReferenceFrame]) -> list[ReferenceFrame]:

@@ -17,6 +17,7 @@ from vidinpaint.numerics.channels import channel_mean, per_channel, pixels_where
 from vidinpaint.numerics.laplace import push_pull, smooth_interpolation
 from vidinpaint.numerics.median import median
 from vidinpaint.numerics.morphology import dilate
+from vidinpaint.numerics.threads import in_threads
 from vidinpaint.reference_frames.warp_source import WarpedSource
 
 RING = 24  # pixels around the mask in which sources are compared with the target
@@ -46,7 +47,7 @@ def select_sources(
     plates     whether each is a clean plate, which fits at any cost. Default: none is
     """
     ring = ~unknown & dilate(unknown, RING, "square")
-    matched = [_match_exposure(target, ring, source) for source in sources]
+    matched = in_threads(lambda source: _match_exposure(target, ring, source), sources)
     valid = np.stack([source.valid for source in sources])
     outliers = _distance_to_median(matched, valid)
     costs = np.stack(

@@ -10,13 +10,14 @@ from vidinpaint.checking.measures import changed, measure
 from vidinpaint.checking.place import place_in_picture
 from vidinpaint.checking.record import FrameCheck
 from vidinpaint.checking.verdict import CropCheck, judge
-from vidinpaint.core.canvas import Canvas, Source
+from vidinpaint.core.canvas import Canvas
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box, Window
 from vidinpaint.flow.dis import Dis
 from vidinpaint.numerics.channels import pixels_where
 from vidinpaint.numerics.morphology import bounding_box
+from vidinpaint.numerics.resampling import resized_flow
 from vidinpaint.numerics.threads import frame_by_frame, in_threads
 
 FAST_FLOW = Dis("ultrafast")
@@ -57,9 +58,7 @@ def _visible(frames: np.ndarray, mask: np.ndarray, finished: Canvas) -> Canvas:
     def seen(
         frame: np.ndarray, inside: np.ndarray, pixels: np.ndarray, source: np.ndarray
     ) -> tuple[np.ndarray, np.ndarray]:
-        return pixels_where(inside, pixels.astype(frame.dtype, copy=False), frame), np.where(
-            inside, source, np.uint8(Source.ORIGINAL)
-        )
+        return pixels_where(inside, pixels.astype(frame.dtype, copy=False), frame), source * inside
 
     return Canvas(*frame_by_frame(seen, frames, mask, finished.pixels, finished.source))
 
@@ -69,5 +68,4 @@ def _motion(frame: np.ndarray, following: np.ndarray) -> np.ndarray:
     height, width = frame.shape
     size = (max(1, width // 2), max(1, height // 2))
     half = (cv2.resize(image, size, interpolation=cv2.INTER_AREA) for image in (frame, following))
-    flow = cv2.resize(FAST_FLOW.between(*half), (width, height), interpolation=cv2.INTER_LINEAR)
-    return flow * np.array([width / size[0], height / size[1]], np.float32)
+    return resized_flow(FAST_FLOW.between(*half), frame.shape)

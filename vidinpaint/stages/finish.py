@@ -5,7 +5,7 @@ from typing import ClassVar
 
 import numpy as np
 
-from vidinpaint.core.canvas import Canvas, Source
+from vidinpaint.core.canvas import Canvas
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import Settings, setting
@@ -42,7 +42,7 @@ class Finish(AddGrain):
     def __call__(  # type: ignore[override]
         self, crop: Box, window: Window, frames: np.ndarray, exposure: Levels, flow: FlowPair, inpainted: Canvas
     ) -> Canvas:
-        owned, is_inpainted = window.owned, inpainted.source != Source.ORIGINAL
+        owned, is_inpainted = window.owned, inpainted.inpainted
         pixels = exposure.cut(owned).restore(inpainted.pixels, is_inpainted, frames[owned])
         restored = close_borders(Canvas(pixels, inpainted.source, doubted=inpainted.doubted), self.border)
         return add_grain(restored, window.start, (crop.y, crop.x), self.grain, self.seed, flow.cut(owned))

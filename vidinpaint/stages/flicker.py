@@ -4,12 +4,13 @@ from dataclasses import dataclass, replace
 from typing import ClassVar
 
 from vidinpaint.checking.moving_texture import is_moving_texture
-from vidinpaint.core.canvas import Canvas, Source
+from vidinpaint.core.canvas import Canvas
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Window
 from vidinpaint.flow.dis import Dis
+from vidinpaint.numerics.threads import copied
 from vidinpaint.propagation.flicker import reduce_flicker
 from vidinpaint.propagation.thin_parts import come_and_go
 
@@ -26,11 +27,11 @@ class ReduceFlicker(Settings):
     phase: ClassVar[Phase] = "compute"
 
     def __call__(self, at_rest: Canvas, flow: FlowPair, window: Window, background: Canvas) -> Canvas:
-        if not self.on or flow.static.all() or come_and_go(at_rest.source != Source.ORIGINAL):
+        if not self.on or flow.static.all() or come_and_go(at_rest.inpainted):
             return background
         inpainted = at_rest.unfilled[window.owned]
         if is_moving_texture(background.pixels, inpainted, flow, Dis().between):
             return background
-        pixels = background.pixels.copy()
+        pixels = copied(background.pixels)
         reduce_flicker(pixels, inpainted, flow.cut(window.owned))
         return replace(background, pixels=pixels)

@@ -82,7 +82,7 @@ class EstimateFlow(Settings):
         unknown = at_rest.unfilled
         if not unknown.any():
             return FlowPair.zero(*unknown.shape)  # nobody needs it
-        follows = follows_object(at_rest.source != Source.ORIGINAL)
+        follows = follows_object(at_rest.inpainted)
         strokes, subtitles = are_strokes(unknown, clip.height), come_and_go(unknown)
         steps = downscaling_steps(clip.width, clip.height, self.longest)
         if strokes and not (follows or subtitles) and unknown.size <= FEW_PIXELS:
@@ -101,7 +101,7 @@ class EstimateFlow(Settings):
                 flow = self._estimate(method, frames, mask, follows, mask_fit.follows, passes)
             return with_local_cuts(flow, frames, mask)
 
-        if not (at_rest.source == Source.PROPAGATED).any():
+        if not at_rest.is_from(Source.PROPAGATED).any():
             return estimate(frames, unknown).scaled(1 << steps)
         # the camera rests, and so does what is farther away
         around = _surroundings(at_rest.unfilled, steps, *unknown.shape[1:])

@@ -18,6 +18,7 @@ from vidinpaint.inpainters.interface import VideoInpainter, inpaint_frames
 from vidinpaint.masks.fit import MaskFit
 from vidinpaint.masks.masks import Masks
 from vidinpaint.numerics.laplace import smooth_interpolation
+from vidinpaint.numerics.threads import copied
 from vidinpaint.propagation.motion_choice import follows_object
 from vidinpaint.propagation.synthesise import InpaintImage, synthesise_remaining
 from vidinpaint.propagation.thin_parts import come_and_go
@@ -84,26 +85,27 @@ class Inpaint(UsesInpainters):
         inpainter = build_inpainter(self.method, self.options)
         if isinstance(inpainter, VideoInpainter):
             return propagated.synthesised(inpaint_frames(inpainter, propagated.pixels, propagated.unfilled))
-        pixels, unknown = propagated.pixels.copy(), propagated.unfilled
+        pixels, unknown = copied(propagated.pixels), propagated.unfilled
         mismatch = None if propagated.mismatch is None else propagated.mismatch.copy()
         is_thin = mismatch is not None and not np.isnan(mismatch[unknown]).any()
         if is_thin and come_and_go(mask[:, *crop.slices]):
             return replace(propagated.synthesised(smooth_interpolation(pixels, unknown)), mismatch=mismatch)
-        inpainted = np.count_nonzero(propagated.source != Source.ORIGINAL)
+        inpainted = np.count_nonzero(propagated.inpainted)
         many = np.count_nonzero(unknown) > (MIN_UNFILLED_THIN if is_thin else MIN_UNFILLED) * inpainted
         owned = clip.cut(window.start, window.stop)
         synthesise = image_synthesis(self.method, self.options, self.detail, self.curation)
         uncovers = mask_fit.follows or follows_object(mask) or np.count_nonzero(unknown) < HARDLY_FOUND * inpainted
-        if many and _has_shot_alone(window, plan) and (uncovers or _is_extended(mask, masks, window)):
-            reference_frames.leave_to_window(dict(enumerate(mask, window.read_start)))
-            synthesise = reference_frames.synthesise
-        key_frames = _KeyFrames(owned, mask[window.owned], crop, reference_frames if many else None, synthesise)
+        references = reference_frames if many else None
+        has_seen_all = _has_shot_alone(window, plan) and not reference_frames.has_plates
+        if many and has_seen_all and (uncovers or _is_extended(mask, masks, window)):
+            references, synthesise = None, reference_frames.synthesise
+        key_frames = _KeyFrames(owned, mask[window.owned], crop, references, synthesise)
         remainder = image_synthesis(self.remainder_method, self.options, 1.0)
         origin = synthesise_remaining(
             pixels, unknown, flow.cut(window.owned), key_frames, remainder, mismatch, propagated.doubted,
             key_frames.preference(),
         )  # fmt: skip
-        source = np.where(propagated.unfilled, np.uint8(Source.SYNTHESISED), propagated.source)
+        source = propagated.source_with(Source.SYNTHESISED, propagated.unfilled)
         for key, key_source in key_frames.sources.items():
             source[(origin == key) & propagated.unfilled] = _prevailing(key_source)
             source[key] = np.where(key_source == Source.ORIGINAL, source[key], key_source)
@@ -114,10 +116,10 @@ class Inpaint(UsesInpainters):
 
         Flow leads nowhere there, so that only what reference frames show is kept. Thin masks need no motion.
         """
-        inpainted = completed.source != Source.ORIGINAL
+        inpainted = completed.inpainted
         if self.method != PATCHES or not self.moving_textures or (inpainted != inpainted[0]).any():
             return completed
-        again = inpainted & ~(propagated.unfilled & (completed.source == Source.PROPAGATED))
+        again = inpainted & ~(propagated.unfilled & completed.is_from(Source.PROPAGATED))
         if completed.mismatch is not None:
             again &= np.isnan(completed.mismatch)
         worthwhile = MOSTLY * np.count_nonzero(inpainted) < np.count_nonzero(again) <= MAX_MOVING
@@ -125,7 +127,7 @@ class Inpaint(UsesInpainters):
             return completed
         inpainter = build_inpainter(MOVING_PATCHES, self.options)
         assert isinstance(inpainter, VideoInpainter)
-        source = np.where(again, np.uint8(Source.SYNTHESISED), completed.source)
+        source = completed.source_with(Source.SYNTHESISED, again)
         return replace(completed, pixels=inpaint_frames(inpainter, completed.pixels, again), source=source)
 
 

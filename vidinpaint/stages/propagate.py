@@ -10,6 +10,7 @@ from vidinpaint.core.clip import Clip
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.window import Window
+from vidinpaint.numerics.threads import copied
 from vidinpaint.propagation.propagate import LENIENT, propagate, propagate_once
 from vidinpaint.propagation.stains import stained
 from vidinpaint.propagation.thin_parts import come_and_go, thin_parts
@@ -30,7 +31,7 @@ class Propagate:
 
     def __call__(self, clip: Clip, at_rest: Canvas, flow: FlowPair, window: Window) -> Canvas:
         crop_mask = at_rest.unfilled
-        pixels, unknown = at_rest.pixels.copy(), crop_mask.copy()
+        pixels, unknown = copied(at_rest.pixels), crop_mask.copy()
         owned, doubted = window.owned, flow.passing_pixels(*crop_mask.shape[1:])
         if flow.background:
             unknown |= stained(at_rest.pixels, crop_mask, flow)
@@ -46,7 +47,7 @@ class Propagate:
             propagate_once(pixels, unknown, flow, LENIENT, owned, mismatch=mismatch)
         else:
             propagate(pixels, unknown, flow, owned, mismatch)
-        source = np.where(crop_mask[owned], np.uint8(Source.PROPAGATED), at_rest.source[owned])
+        source = at_rest.source_with(Source.PROPAGATED, crop_mask)[owned]
         source[unknown[owned] & crop_mask[owned]] = Source.UNFILLED
         mismatch, doubted = (None if each is None else each[owned] for each in (mismatch, doubted))
         is_most = len(source) > MOSTLY_OWNED * len(pixels)

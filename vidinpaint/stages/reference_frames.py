@@ -82,7 +82,7 @@ class CompleteReferenceFrames(UsesInpainters):
             frames = _shot_frames(clips, [masks.read(index, index + 1) for index in selected], passing)
             return [*frames, *self._plate_frames(reader, plan, shot, frames[0])]
 
-        return ReferenceSet(read, self._synthesis())
+        return ReferenceSet(read, self._synthesis(), bool(self.clean_plates))
 
     def _synthesis(self) -> InpaintImage:
         """Inpaints what no reference frame shows."""

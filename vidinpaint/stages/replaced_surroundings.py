@@ -3,10 +3,11 @@
 from dataclasses import dataclass, replace
 from typing import ClassVar
 
-from vidinpaint.core.canvas import Canvas, Source
+from vidinpaint.core.canvas import Canvas
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.window import Window
+from vidinpaint.numerics.threads import copied
 from vidinpaint.propagation.replaced_surroundings import meet_surroundings
 
 
@@ -20,6 +21,6 @@ class MeetSurroundings:
     def __call__(self, at_rest: Canvas, flow: FlowPair, window: Window, steady: Canvas) -> Canvas:
         if not flow.background:
             return steady
-        pixels = steady.pixels.copy()
-        meet_surroundings(pixels, at_rest.pixels[window.owned], at_rest.source[window.owned] != Source.ORIGINAL)
+        pixels = copied(steady.pixels)
+        meet_surroundings(pixels, at_rest.pixels[window.owned], at_rest.inpainted[window.owned])
         return replace(steady, pixels=pixels)

@@ -7,6 +7,7 @@ import numpy as np
 
 from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.core.graph import Phase
+from vidinpaint.numerics.threads import copied
 from vidinpaint.propagation.resting import propagate_at_rest, resting_places
 
 
@@ -21,13 +22,13 @@ class PropagateAtRest:
     phase: ClassVar[Phase] = "compute"
 
     def __call__(self, compensated: np.ndarray, crop_mask: np.ndarray) -> Canvas:
-        source = np.where(crop_mask, np.uint8(Source.UNFILLED), np.uint8(Source.ORIGINAL))
+        source = crop_mask * np.uint8(Source.UNFILLED)
         if not crop_mask.any():
             return Canvas(compensated, source)
         resting = resting_places(compensated, crop_mask)
         if not (resting & crop_mask).any():
             return Canvas(compensated, source)
-        pixels, unknown = compensated.copy(), crop_mask.copy()
+        pixels, unknown = copied(compensated), crop_mask.copy()
         propagate_at_rest(pixels, unknown, resting)
         found = crop_mask & ~unknown
         if not found.any():

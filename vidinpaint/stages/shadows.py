@@ -15,8 +15,8 @@ from vidinpaint.flow.estimate import background_flow, flow_around, passing_by
 from vidinpaint.flow.masked_dis import MaskedDis
 from vidinpaint.masks.fit import MaskFit
 from vidinpaint.numerics.channels import channel_min, pixels_where
-from vidinpaint.numerics.morphology import dilate
-from vidinpaint.numerics.threads import in_threads, one_opencv_thread
+from vidinpaint.numerics.morphology import dilate, without_pinholes
+from vidinpaint.numerics.threads import frame_by_frame, in_threads, one_opencv_thread
 from vidinpaint.propagation.exposure import Levels
 from vidinpaint.propagation.propagate import STRICT, propagate_once
 from vidinpaint.propagation.resting import propagate_at_rest
@@ -129,10 +129,10 @@ class LiftShadow:
         frames = rgb_from_planes(clip.cut(window.start, window.stop), crop, objects)
         for frame, gain in zip(frames, gains):
             np.minimum(frame / cv2.resize(gain, (clip.width, clip.height))[crop.slices], 1, out=frame)
-        ground = (with_grain.source != Source.ORIGINAL) & ~objects
+        ground = with_grain.inpainted & ~objects
         share = lifted_share(frames, with_grain.pixels, ground, objects, clip.width / gains.shape[2])
         pixels = with_grain.pixels + share[..., None] * (frames - with_grain.pixels)
-        source = np.where(share > 0.5, np.uint8(Source.UNBLENDED), with_grain.source)
+        source = with_grain.source_with(Source.UNBLENDED, share > 0.5)
         return replace(with_grain, pixels=pixels, source=source)
 
 
@@ -163,7 +163,7 @@ def _found(
         joined = masks | found
         near = dilate(joined, reach)
         hidden = near | others
-        pixels, unknown = pixels_where(hidden, np.zeros_like(frames), frames), hidden.copy()
+        pixels, unknown = frame_by_frame(_blanked, frames, hidden)[0], hidden.copy()
         propagate_at_rest(pixels, unknown)
         missing = unknown & ~joined & searched  # what is under the masks is not compared
         if missing.any():
@@ -188,16 +188,17 @@ def _found(
     return found, gain
 
 
+def _blanked(frames: np.ndarray, hidden: np.ndarray) -> tuple[np.ndarray]:
+    return (pixels_where(hidden, np.zeros_like(frames), frames),)
+
+
 def _extended(masks: np.ndarray, small: np.ndarray) -> np.ndarray:
     """Masks bool (T, H, W), and what others bool (T, h, w) mark in the downscaled frames."""
     size = masks.shape[2], masks.shape[1]
-    return np.stack(in_threads(lambda one: _without_islands(one[0] | _enlarged(one[1], size)), zip(masks, small)))
-
-
-def _without_islands(mask: np.ndarray) -> np.ndarray:
-    """bool (H, W): the mask and the small known areas in it, such as a bit of a wheel beside its shadow."""
-    _, label, stats, _ = cv2.connectedComponentsWithStats((~mask).astype(np.uint8), connectivity=4)
-    return np.asarray(mask | (stats[:, cv2.CC_STAT_AREA] < MAX_ISLAND * mask.size)[label])
+    island = MAX_ISLAND * masks[0].size  # such as a bit of a wheel beside its shadow
+    return np.stack(
+        in_threads(lambda one: without_pinholes(one[0] | _enlarged(one[1], size), island), zip(masks, small))
+    )
 
 
 def _enlarged(shadow: np.ndarray, size: tuple[int, int]) -> np.ndarray:

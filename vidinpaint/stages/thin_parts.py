@@ -3,11 +3,10 @@
 from dataclasses import dataclass
 from typing import ClassVar
 
-import numpy as np
-
 from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.window import Window
+from vidinpaint.numerics.threads import copied
 from vidinpaint.propagation.thin_parts import weigh_thin_parts
 
 
@@ -22,6 +21,6 @@ class WeighThinParts:
         if completed.mismatch is None:
             return completed
         frames, masks = at_rest.pixels[window.owned], at_rest.unfilled[window.owned]
-        pixels = completed.pixels.copy()
+        pixels = copied(completed.pixels)
         weight = weigh_thin_parts(frames, masks, pixels, completed.mismatch)
-        return Canvas(pixels, np.where(weight < 0.5, np.uint8(Source.SYNTHESISED), completed.source))
+        return Canvas(pixels, completed.source_with(Source.SYNTHESISED, weight < 0.5))

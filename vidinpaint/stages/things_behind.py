@@ -3,12 +3,11 @@
 from dataclasses import dataclass
 from typing import ClassVar
 
-import numpy as np
-
 from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.window import Window
+from vidinpaint.numerics.threads import copied
 from vidinpaint.propagation.things_behind import show_things_behind
 
 
@@ -23,10 +22,10 @@ class ShowThingsBehind:
         passing = flow.passing_pixels(*at_rest.source.shape[1:])
         if passing is None or not passing.any():
             return seamless
-        pixels, masks = seamless.pixels.copy(), at_rest.source != Source.ORIGINAL
+        pixels, masks = copied(seamless.pixels), at_rest.inpainted
         shown = show_things_behind(at_rest.pixels, masks, flow, pixels, window.owned)
         return Canvas(
             pixels,
-            np.where(shown, np.uint8(Source.PROPAGATED), seamless.source),
+            seamless.source_with(Source.PROPAGATED, shown),
             doubted=shown | passing[window.owned],
         )

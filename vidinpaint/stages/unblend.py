@@ -122,5 +122,5 @@ class FuseUnblended:
         pixels, deviation = exposure.cut(owned).level(unblended.pixels[owned]), unblended.deviation[owned]
         fused, weight = fuse(synthesised.pixels, pixels, deviation, crop_mask[owned])
         known = (deviation > 0) & ~crop_mask[owned]
-        source = np.where(known | (weight > 0.5), np.uint8(Source.UNBLENDED), synthesised.source)
+        source = synthesised.source_with(Source.UNBLENDED, known | (weight > 0.5))
         return Canvas(pixels_where(known, pixels, fused), source)

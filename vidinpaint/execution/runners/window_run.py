@@ -90,8 +90,8 @@ class WindowRun:
         canvases: list[Canvas] = [crop[FINISHED] for crop in crops]
         for crop, canvas in zip(window.crops, canvases):
             masked = values[MASK][window.owned][:, *crop.slices]
-            sources, counts = np.unique(canvas.source[masked], return_counts=True)
-            facts.counts.update(dict(zip(sources.tolist(), counts.tolist())))
+            counts = np.bincount(canvas.source[masked]).tolist()
+            facts.counts.update({source: count for source, count in enumerate(counts) if count})
         merged = {name: tuple(crop[name] for crop in crops) for name in self._merged}
         done = self._phase("merge", {**values, **merged})
         if self.inspect:

@@ -14,12 +14,15 @@ from typing import NamedTuple
 import cv2
 import numpy as np
 
-from vidinpaint.numerics.channels import channel_max, channel_mean, channel_min, per_channel
+from vidinpaint.core.window import Box
+from vidinpaint.numerics.channels import channel_max, channel_mean
+from vidinpaint.numerics.kernels import kernel, read_only
 from vidinpaint.numerics.median import median
 from vidinpaint.numerics.morphology import bounding_box, centre_of_mass, dilate, parts_at
 from vidinpaint.numerics.resampling import block_means
 from vidinpaint.numerics.threads import in_threads
 
+Region = tuple[slice, slice]
 AVERAGED = 7  # pixels; size of the neighbourhoods that have one gain
 TIP = 3  # pixels; the same for the tips of a shadow, which are too thin to change a larger neighbourhood
 MAX_GAIN = 0.93  # of a shadow; a fainter one is not seen
@@ -76,12 +79,13 @@ def shadows(
     share = _around(compared) + 1e-3
     broad, tips = in_threads(lambda size: possible[size] & _is_significant(depth[size], share), range(2))
     found = np.stack(in_threads(lambda one: parts_at(*one), zip(broad, tips)))
-    votes = np.where(found, np.float32(1), -seen.astype(np.float32))
+    votes = found.view(np.int8) - (seen & ~found)
     centres = _centres(masks)
 
     def shadow(t: int) -> np.ndarray:
-        mask, darker = masks[t], channel_mean(frames[t]) < MAX_GAIN * channel_mean(background[t])
-        dark = found[t] | _carried(votes, centres, t) & (darker | ~seen[t]) | _umbra(frames[t], mask) & ~seen[t]
+        mask, brightness = masks[t], channel_mean(frames[t])
+        darker = brightness < MAX_GAIN * channel_mean(background[t])
+        dark = found[t] | _carried(votes, centres, t) & (darker | ~seen[t]) | _umbra(brightness, mask) & ~seen[t]
         dark &= ~joined[t]
         own = parts_at(joined[t], dark | dilate(mask, CONTACT)) & dark
         return dilate(parts_at(own, _gaps(joined[t] | own)), PENUMBRA) & ~(others[t] & ~found[t])
@@ -113,12 +117,11 @@ def mistaken_shadows(frames: np.ndarray, masks: np.ndarray, found: np.ndarray, p
 
     def look(t: int) -> None:
         witnesses, possible = np.zeros(masks.shape[1:], np.uint8), np.zeros_like(masks[t])
-        for other, shift in _neighbours(centres, t):
-            there = passing[t] & (cv2.warpAffine(found[other].view(np.uint8), shift, possible.shape[::-1]) > 0)
-            if there.any():
-                difference = cv2.absdiff(frames[t], cv2.warpAffine(frames[other], shift, possible.shape[::-1]))
-                witnesses += there & (channel_max(difference) < ALIKE)
-                possible |= there
+        for other, here, there in _neighbours(centres, t, possible.shape):
+            both = passing[t][here] & found[other][there]
+            if both.any():
+                witnesses[here] += both & (channel_max(cv2.absdiff(frames[t][here], frames[other][there])) < ALIKE)
+                possible[here] |= both
         mistaken[t] = possible & dilate((witnesses >= MIN_WITNESSES) & ~masks[t], PENUMBRA)
 
     in_threads(look, np.flatnonzero(passing.any((1, 2))).tolist())
@@ -154,13 +157,14 @@ def lowest_quarter(mask: np.ndarray) -> int:
     return int(rows[0] + 3 * rows[-1]) // 4
 
 
-def _umbra(frame: np.ndarray, mask: np.ndarray) -> np.ndarray:
+def _umbra(brightness: np.ndarray, mask: np.ndarray) -> np.ndarray:
     """bool (H, W): what lies right under an object's lowest quarter, and is much darker than the ground beyond."""
     if not mask.any():
         return mask
-    brightness, under, near = channel_mean(frame), _below(mask) & ~mask, dilate(mask, UNDER, "square")
+    under, near = _below(mask) & ~mask, dilate(mask, UNDER, "square")
     ground = dilate(near, UNDER, "square") & ~near
-    under[: lowest_quarter(mask)] = ground[: lowest_quarter(mask)] = False
+    upper = slice(lowest_quarter(mask))
+    under[upper] = ground[upper] = False
     if not ground.any():
         return np.zeros_like(mask)
     most = min(MAX_UMBRA * brightness[~mask].mean(), MAX_UMBRA_TO_GROUND * median(brightness[ground]))
@@ -177,25 +181,52 @@ def _darkening(frame: np.ndarray, background: np.ndarray, compared: np.ndarray, 
     depth, possible = np.zeros((2, *compared.shape), np.float32), np.zeros((2, *compared.shape), bool)
     box = bounding_box(compared)
     if box:
-        region = box.expanded(AVERAGED, AVERAGED, *compared.shape[::-1]).slices
-        known = compared[region].astype(np.float32)
-        both = [np.maximum(picture[region], 0) * per_channel(known) for picture in (frame, background)]
+        box = box.expanded(AVERAGED, AVERAGED, *compared.shape[::-1])
+        region = box.slices
+        products = np.zeros((*compared[region].shape, 8), np.float32)
+        both = read_only(frame[region]), read_only(background[region]), read_only(compared[region])
+        _multiply(*both, products)
         for k, side in enumerate((AVERAGED, TIP)):
-            own, usual = (_average(channel_mean(picture) + BLACK * known, side) + 1e-5 for picture in both)
-            depth[k][region] = np.log(usual / own) * known
-            possible[k][region] = compared[region] & (_is_gain(both[0], both[1], side) | contact[region])
+            means, left = _average(products, side), np.zeros(products.shape[:2], np.float32)
+            is_grey = np.zeros(left.shape, bool)
+            _fit_gains(*both, means, (depth[k], box.y, box.x), is_grey, left)
+            possible[k][region] = is_grey & (_average(left, side) < 0) | compared[region] & contact[region]
     return _Darkening(depth, possible)
 
 
-def _is_gain(frame: np.ndarray, background: np.ndarray, side: int) -> np.ndarray:
-    """bool (H, W): where one gain for each neighbourhood of `side` pixels turns the background into the frame."""
+@kernel
+def _multiply(frame, background, compared, products):  # type: ignore[no-untyped-def]
+    """Write (h, w, 8): for each colour, frame times background, and the background's square; the brightness of both."""
+    for y in range(compared.shape[0]):
+        for x in range(compared.shape[1]):
+            if compared[y, x]:
+                own = products[y, x]
+                for c in range(3):
+                    a, b = max(frame[y, x, c], np.float32(0)), max(background[y, x, c], np.float32(0))
+                    own[c], own[3 + c] = a * b, b * b
+                    own[6], own[7] = own[6] + (a + BLACK) / 3, own[7] + (b + BLACK) / 3
+
+
+@kernel
+def _fit_gains(frame, background, compared, means, placed_depth, is_grey, left):  # type: ignore[no-untyped-def]
+    """From the means of those products: the gains that turn the background into the frame around each pixel.
+
+    placed_depth: that of the whole frame, and row and column of these pixels in it. is_grey: whether the gains may be a
+    shadow's. left: the squared difference that they leave, minus the one that they may leave.
+    """
+    depth, top, first = placed_depth
     floor = np.float32(1e-3)
-    gains = (_average(frame * background, side) + floor) / (_average(background * background, side) + floor)
-    difference, unexplained = (
-        _average(channel_mean(np.square(frame - factor * background)), side) for factor in (np.float32(1), gains)
-    )
-    is_grey = channel_max(gains) < MAX_TINT * np.maximum(channel_min(gains), floor)
-    return np.asarray((channel_mean(gains) > MIN_GAIN) & is_grey & (unexplained < MAX_UNEXPLAINED**2 * difference))
+    for y in range(compared.shape[0]):
+        for x in range(compared.shape[1]):
+            if compared[y, x]:
+                mean, least, most, total = means[y, x], np.float32(np.inf), np.float32(0), np.float32(0)
+                for c in range(3):
+                    a, b = max(frame[y, x, c], np.float32(0)), max(background[y, x, c], np.float32(0))
+                    gain = (mean[c] + floor) / (mean[3 + c] + floor)
+                    least, most, total = min(least, gain), max(most, gain), total + gain
+                    left[y, x] += (a - gain * b) ** 2 - (np.float32(MAX_UNEXPLAINED) * (a - b)) ** 2
+                is_grey[y, x] = total > 3 * MIN_GAIN and most < MAX_TINT * max(least, floor)
+                depth[top + y, first + x] = np.log((mean[7] + np.float32(1e-5)) / (mean[6] + np.float32(1e-5)))
 
 
 def _is_significant(depth: np.ndarray, compared: np.ndarray) -> np.ndarray:
@@ -217,20 +248,24 @@ def _around(values: np.ndarray) -> np.ndarray:
 def _carried(votes: np.ndarray, centres: list[np.ndarray | None], t: int) -> np.ndarray:
     """bool (H, W): where most of the neighbouring frames that can tell have a shadow, moved along with the mask.
 
-    votes  float32 (T, H, W): 1 for a shadow, -1 for none, 0 where a frame cannot tell; centres: of the masks
+    votes  int8 (T, H, W): 1 for a shadow, -1 for none, 0 where a frame cannot tell; centres: of the masks
     """
-    total = np.zeros(votes.shape[1:], np.float32)
-    for other, shift in _neighbours(centres, t):
-        total += cv2.warpAffine(votes[other], shift, total.shape[::-1])
+    total = np.zeros(votes.shape[1:], np.int8)
+    for other, here, there in _neighbours(centres, t, total.shape):
+        total[here] += votes[other][there]
     return total > 0
 
 
-def _neighbours(centres: list[np.ndarray | None], t: int) -> Iterator[tuple[int, np.ndarray]]:
-    """The frames around frame t, each with the matrix (2, 3) that shifts the centre of its mask to that of t."""
+def _neighbours(
+    centres: list[np.ndarray | None], t: int, shape: tuple[int, ...]
+) -> Iterator[tuple[int, Region, Region]]:
+    """The frames around frame t, with the regions of t and of each that overlap when the centres of their masks do."""
     for other in range(max(0, t - NEIGHBOURS), min(len(centres), t + NEIGHBOURS + 1)):
         here, there = centres[t], centres[other]
         if other != t and here is not None and there is not None:
-            yield other, np.column_stack([np.eye(2), here - there])
+            x, y = map(round, (here - there).tolist())
+            size = shape[1] - abs(x), shape[0] - abs(y)
+            yield other, Box(max(x, 0), max(y, 0), *size).slices, Box(max(-x, 0), max(-y, 0), *size).slices
 
 
 def _centres(masks: np.ndarray) -> list[np.ndarray | None]:

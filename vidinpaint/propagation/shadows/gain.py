@@ -33,10 +33,13 @@ def shadow_gain(frames: np.ndarray, masks: np.ndarray, forward: np.ndarray, reac
     best = min(models, key=lambda model: float(changes.cost(model.expected).sum()))
     if not (DARKEST < np.exp(best.darkest) < FAINTEST and changes.follow(best.expected)):
         return None
-    gain = np.stack(
-        [np.exp(best.in_frame(t)) if mask.any() else np.ones_like(frames[t]) for t, mask in enumerate(masks)]
-    )
-    contact = [_contact(channel_mean(frame / own), mask) for frame, own, mask in zip(frames, gain, masks) if mask.any()]
+    gain = np.ones_like(frames)
+
+    def contact_in(t: int) -> float:
+        gain[t] = np.exp(best.in_frame(t))
+        return _contact(channel_mean(frames[t] / gain[t]), masks[t])
+
+    contact = in_threads(contact_in, np.flatnonzero(masks.any((1, 2))).tolist())
     return gain if np.median(contact) > MIN_CONTACT else None
 
 

@@ -10,6 +10,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.numerics.channels import channel_mean
+from vidinpaint.numerics.median import median
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.resampling import warped
 from vidinpaint.numerics.threads import in_threads
@@ -30,7 +31,7 @@ class GroundChanges(NamedTuple):
     before, after  float32 (N, 2): their places as (x, y) in pixels
     change         float64 (N, 3): of the logarithms of their colours
     variance       float64 (N,): of that change, where no shadow causes it
-    frame          int (N,): the number of the first of the two frames
+    frame          int (N,): the number of the first of the two frames, in ascending order
     """
 
     before: np.ndarray
@@ -41,11 +42,13 @@ class GroundChanges(NamedTuple):
 
     def weights(self, expected: np.ndarray | float, leniency: float = 1.0) -> np.ndarray:
         """float64 (N,) for least squares that resist outliers, given the changes of brightness expected so far."""
-        return np.asarray(1 / (self.variance + np.square((self.change.mean(1) - expected) / (leniency * OUTLIER))))
+        return np.asarray(
+            1 / (self.variance + np.square((channel_mean(self.change) - expected) / (leniency * OUTLIER)))
+        )
 
     def cost(self, expected: np.ndarray | float) -> np.ndarray:
         """float64 (N,): what `weights` minimise (Cauchy's loss)."""
-        return np.asarray(np.log1p(np.square(self.change.mean(1) - expected) / (OUTLIER**2 * self.variance)))
+        return np.asarray(np.log1p(np.square(channel_mean(self.change) - expected) / (OUTLIER**2 * self.variance)))
 
     def follow(self, expected: np.ndarray) -> bool:
         """Whether the points that should enter or leave a shadow, by `expected` float64 (N,), do so."""
@@ -80,7 +83,7 @@ def _of_pair(frames: np.ndarray, masks: np.ndarray, flow: np.ndarray, reach: int
     roughness = cv2.blur(np.square(grey - cv2.blur(grey, (3, 3))), (5, 5))
     stays_clear = warped(clear[1].astype(np.float32), flow, cv2.BORDER_CONSTANT) > 0.99
     y, x = (STEP * each for each in np.nonzero((dilate(masks[0], reach) & clear[0] & stays_clear)[::STEP, ::STEP]))
-    points, exposure = np.stack([x, y], 1).astype(np.float32), np.median(change[y, x], 0) if len(x) else 0
+    points, exposure = np.stack([x, y], 1).astype(np.float32), median(change[y, x]) if len(x) else 0
     variance = NOISE**2 + 4 * roughness[y, x].astype(np.float64)
     own = (change[y, x] - exposure).astype(np.float64)
     return GroundChanges(points, points + flow[y, x], own, variance, np.full(len(x), number))

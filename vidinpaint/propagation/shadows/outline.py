@@ -6,6 +6,8 @@ from typing import NamedTuple
 import cv2
 import numpy as np
 
+from vidinpaint.numerics.channels import channel_mean
+from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.propagation.shadows.ground_changes import GroundChanges
 from vidinpaint.propagation.shadows.shadow_model import ShadowModel
 
@@ -48,7 +50,9 @@ class _Fit(NamedTuple):
 class _Outlines:
     def __init__(self, changes: GroundChanges, masks: np.ndarray) -> None:
         self._changes, self._masks = changes, masks
-        self._of_frame = [(int(t), changes.frame == t) for t in np.unique(changes.frame)]
+        self._of_frame = [
+            (int(t), slice(*np.searchsorted(changes.frame, (t, t + 1)))) for t in np.unique(changes.frame)
+        ]
         self.blurred = lru_cache(3)(self._blurred)
 
     def _blurred(self, blur: float) -> list[np.ndarray]:
@@ -76,17 +80,17 @@ def _at(picture: np.ndarray, points: np.ndarray) -> np.ndarray:
 def _likely_shift(changes: GroundChanges, masks: np.ndarray, reach: int) -> tuple[int, int]:
     """(x, y): by which the masks must be moved to cover most of what became darker, or is about to become brighter."""
     height, width = masks.shape[1:]
-    votes, darkening = np.zeros(masks.shape, np.float32), -changes.weights(0.0) * changes.change.mean(1)
+    votes, darkening = np.zeros(masks.shape, np.float32), -changes.weights(0.0) * channel_mean(changes.change)
     for frame, points, vote in (
         (changes.frame + 1, changes.after, darkening),
         (changes.frame, changes.before, -darkening),
     ):
         x, y = np.clip(np.rint(points), 0, (width - 1, height - 1)).astype(int).T
-        np.add.at(votes, (frame, y, x), vote)
-    covered = sum(
-        cv2.matchTemplate(np.pad(vote, reach), mask.astype(np.float32), cv2.TM_CCORR)
-        for vote, mask in zip(votes, masks)
-        if vote.any()
-    )
-    x, y = cv2.minMaxLoc(cv2.GaussianBlur(covered + np.zeros((2 * reach + 1,) * 2, np.float32), (0, 0), BLUR))[3]
+        np.add.at(votes.reshape(-1), (frame * height + y) * width + x, vote.astype(np.float32))
+    covered = np.zeros((2 * reach + 1,) * 2, np.float32)
+    for vote, mask in zip(votes, masks):
+        if vote.any() and (box := bounding_box(mask)):
+            around = np.pad(vote, reach)[box.y : box.y + box.height + 2 * reach, box.x : box.x + box.width + 2 * reach]
+            covered += cv2.matchTemplate(around, mask[box.slices].astype(np.float32), cv2.TM_CCORR)
+    x, y = cv2.minMaxLoc(cv2.GaussianBlur(covered, (0, 0), BLUR))[3]
     return x - reach, y - reach

@@ -53,7 +53,7 @@ def of_same_colour(frames: np.ndarray, background: np.ndarray, masks: np.ndarray
     masks               bool (T, H, W), True = the object that is removed
     found               bool (T, H, W): shadows, where `background` is known
     """
-    dark, lit = frames[found], background[found]
+    dark, lit = (each.reshape(-1, 3).compress(found.ravel(), 0) for each in (frames, background))
     deep = channel_mean(dark) < MAX_GAIN * channel_mean(lit)
     if np.count_nonzero(deep) < MIN_SAMPLES:
         return np.zeros_like(masks)

@@ -10,7 +10,7 @@ import numpy as np
 
 from vidinpaint.numerics.cholesky import solve_symmetric
 from vidinpaint.numerics.kernels import kernel
-from vidinpaint.numerics.morphology import dilate, parts_at
+from vidinpaint.numerics.morphology import centre_of_mass, dilate, parts_at
 from vidinpaint.propagation.shadows.ground_changes import GroundChanges
 from vidinpaint.propagation.shadows.shadow_model import ShadowModel
 
@@ -21,7 +21,7 @@ ROUNDS = 5
 
 def steady_shadow(changes: GroundChanges, masks: np.ndarray) -> ShadowModel:
     """The one that fits best, bound to the centre of the masks bool (T, H, W)."""
-    centres = np.array([np.argwhere(mask).mean(0)[::-1] if mask.any() else (0, 0) for mask in masks])
+    centres = np.array([centre_of_mass(mask) if mask.any() else (0, 0) for mask in masks], np.float64)
     grid = _Grid(changes.before - centres[changes.frame], changes.after - centres[changes.frame + 1])
     logarithm = _darkest_part(_solved(grid, changes))
     darkest = float(logarithm.mean(-1).min())

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from fractions import Fraction
 from math import ceil
 
+import cv2
 import numpy as np
 
 from vidinpaint.core.clip import Clip, Colour, PixelFormat
@@ -42,7 +43,7 @@ class ArrayReader:
             yield ScannedFrame(index, thumbnail(self._planes(index), self.info.format, height))
 
     def _planes(self, index: int) -> list[np.ndarray]:
-        return list(np.moveaxis(self._frames[index], -1, 0))
+        return list(cv2.split(np.ascontiguousarray(self._frames[index])))
 
     def locate(self, pts: np.ndarray) -> SourceRange:
         return SourceRange(0, 0, int(pts[0]), len(self._frames))
@@ -53,8 +54,10 @@ class ArrayReader:
 
     def read(self, pts: np.ndarray, start: int, stop: int) -> Clip:
         window_pts = np.asarray(pts[start:stop], np.int64)
-        planes = tuple(np.ascontiguousarray(self._frames[window_pts, :, :, index]) for index in range(3))
-        return Clip(planes, self.info.format, self.info.colour, window_pts, self.info.time_base, start)
+        planes = np.empty((3, len(window_pts), self.info.height, self.info.width), np.uint8)
+        for t, index in enumerate(window_pts):
+            planes[:, t] = self._planes(index)
+        return Clip(tuple(planes), self.info.format, self.info.colour, window_pts, self.info.time_base, start)
 
     def reopen(self) -> "ArrayReader":
         return ArrayReader(self._frames, self.start, self.end, self.info.rate)

@@ -47,6 +47,7 @@ STEPS: dict[str, dict[str, Step]] = {
         "cuts in a part of the picture": Step(
             function="vidinpaint.stages.flow.with_local_cuts", instead=lambda flow, *_: flow
         ),
+        "dropping strained traces": Step(function="vidinpaint.propagation.propagate.drop_strained"),
         "places at rest": Step(function="vidinpaint.stages.resting.propagate_at_rest"),
         "closing seams between sources": Step(  # colours are held so firmly that nothing bends them
             function="vidinpaint.propagation.seams._screening", instead=lambda _, values: np.full_like(values, 1e6)

@@ -17,7 +17,7 @@ from tests.scenes import box_masks, pan
 from vidinpaint.flow.dis import Dis
 from vidinpaint.flow.inverse_search import searched
 from vidinpaint.inpainters.interface import inpaint_array
-from vidinpaint.numerics.laplace import smooth_interpolation
+from vidinpaint.numerics.laplace import interpolate_in_place
 from vidinpaint.propagation.trace import find_candidates
 from vidinpaint.video.pixels.colour import rgb_from_planes
 
@@ -48,7 +48,7 @@ def count_calls(monkeypatch: pytest.MonkeyPatch, work: dict[str, list[int]]) -> 
         ("flow", searched, lambda first, second, guess, stride, where: np.count_nonzero(where)),
         ("converted to RGB", rgb_from_planes, lambda clip, box, *_: len(clip) * box.area),
         ("traced", find_candidates, lambda pixels, unknown, mask_pixels, *_: len(mask_pixels)),
-        ("interpolated", smooth_interpolation, lambda fields, unknown, *_: np.count_nonzero(unknown)),
+        ("interpolated", interpolate_in_place, lambda fields, unknown, *_: np.count_nonzero(unknown)),
         ("synthesised", inpaint_array, lambda inpainter, image, mask: np.count_nonzero(mask)),
     ):
         counting = count(name, function, pixels)

@@ -5,7 +5,7 @@ import numpy as np
 from tests.scenes import box_masks, pan, psnr
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.numerics.mask_pixels import MaskPixels
-from vidinpaint.propagation.agreement import LONGEST_ALONE, MOST_DIFFERENT, is_doubtful, local_difference
+from vidinpaint.propagation.agreement import local_difference
 from vidinpaint.propagation.propagate import propagate
 from vidinpaint.propagation.trace import Candidates
 
@@ -14,7 +14,7 @@ def _candidates(error: list[float], hops: list[int], colours: np.ndarray) -> Can
     count = len(error)
     frame, position = np.zeros((count, 2), np.int32), np.zeros((count, 2, 2), np.float32)
     twice = np.repeat(np.array(error, np.float32)[:, None], 2, 1)
-    return Candidates(frame, position, twice, np.repeat(np.array(hops, np.int32)[:, None], 2, 1), colours)
+    return Candidates(frame, position, twice, np.repeat(np.array(hops, np.int32)[:, None], 2, 1), colours, 0 * twice)
 
 
 def test_the_difference_is_a_local_mean_over_what_both_sides_show() -> None:
@@ -28,13 +28,6 @@ def test_the_difference_is_a_local_mean_over_what_both_sides_show() -> None:
         mask_pixels.index_map(masks.shape), mask_pixels, _candidates([0] * 3, [1] * 3, colours), weights
     )
     assert np.allclose(difference, [0.3, 0.3, 0])
-
-
-def test_single_long_and_contradicting_traces_are_doubtful() -> None:
-    found = _candidates([0] * 4, [LONGEST_ALONE, LONGEST_ALONE + 1, 50, 50], np.zeros((4, 2, 3), np.float32))
-    weights = np.array([[1, 0], [0, 1], [1, 1], [1, 1]], np.float32)
-    difference = np.array([0, 0, 0, 1.1], np.float32) * np.float32(MOST_DIFFERENT)
-    assert is_doubtful(found, weights, difference).tolist() == [False, True, False, True]
 
 
 def _flow(frames: int, height: int, width: int, dx: float, error: float) -> FlowPair:

@@ -27,12 +27,14 @@ class Canvas:
               Default: None, not measured
     doubted   bool (T, H, W): pixels that may show what passes by, and tell nothing about the background beside them.
               Default: None, no such pixels
+    strain    uint8 (T, H, W): how much the flow has deformed what was propagated, in per cent. Default: None, not known
     """
 
     pixels: np.ndarray
     source: np.ndarray
     mismatch: np.ndarray | None = None
     doubted: np.ndarray | None = None
+    strain: np.ndarray | None = None
 
     def __post_init__(self) -> None:
         if self.pixels.dtype != np.float32 or self.pixels.shape != (*self.source.shape, 3):

@@ -22,7 +22,7 @@ from vidinpaint.flow.static_pairs import static_pairs
 from vidinpaint.flow.trajectory_completion import NO_GUESS, join_sides
 from vidinpaint.flow.unreliable_flow import NEAR, unreliable_flow
 from vidinpaint.numerics.channels import lengths, pixels_where
-from vidinpaint.numerics.laplace import smooth_interpolation
+from vidinpaint.numerics.laplace import interpolate_in_place
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import frame_by_frame, in_threads
 
@@ -171,8 +171,8 @@ def refined_flow(method: FlowMethod, draft: np.ndarray, masks: np.ndarray, flow:
     near = dilate(masks, NEAR_MASK)
     wrong_forward = near[:-1] & (forward_backward_error(forward, backward, 1.0) > 1)
     wrong_backward = near[1:] & (forward_backward_error(backward, forward, 1.0) > 1)
-    forward[:] = smooth_interpolation(forward, wrong_forward)
-    backward[:] = smooth_interpolation(backward, wrong_backward)
+    interpolate_in_place(forward, wrong_forward)
+    interpolate_in_place(backward, wrong_backward)
     return _flow_pair(forward, backward, flow.static)
 
 

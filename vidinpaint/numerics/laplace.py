@@ -39,8 +39,13 @@ def smooth_interpolation(fields: np.ndarray, unknown: np.ndarray, sweeps: tuple[
     sweeps: relaxation sweeps per level, from the finest on; `ROUGH` is quicker. Default: `SWEEPS`
     """
     values = np.array(fields, np.float32, order="C")
-    run_in_ranges(_interpolate_range, len(values), values, np.ascontiguousarray(unknown), sweeps)
+    interpolate_in_place(values, unknown, sweeps)
     return values
+
+
+def interpolate_in_place(fields: np.ndarray, unknown: np.ndarray, sweeps: tuple[int, ...] = SWEEPS) -> None:
+    """As `smooth_interpolation`, without a copy."""
+    run_in_ranges(_interpolate_range, len(fields), fields, unknown, sweeps)
 
 
 def _interpolate_range(start: int, stop: int, values: np.ndarray, unknown: np.ndarray, sweeps: tuple[int, ...]) -> None:

@@ -1,26 +1,10 @@
-"""How far the two directions of time agree on the colour of a pixel, and where neither is to be trusted.
-
-A colour found along a single long trace through inconsistent flow often shows another place of the scene.
-"""
+"""How far the two directions of time agree on the colour of a pixel."""
 
 import numpy as np
 
 from vidinpaint.numerics.kernels import inner, kernel, run_in_ranges
 from vidinpaint.numerics.mask_pixels import MaskPixels
-from vidinpaint.propagation.fuse import has_both
 from vidinpaint.propagation.trace import Candidates
-
-LONGEST_ALONE = 10  # frames that a single direction is followed through inconsistent flow
-MOST_DIFFERENT = 57 / 255  # colour difference of two such directions
-
-
-def is_doubtful(candidates: Candidates, weights: np.ndarray, difference: np.ndarray) -> np.ndarray:
-    """bool (N,): colours from inconsistent flow that are better synthesised.
-
-    weights float32 (N, 2), zero where a direction found nothing; difference float32 (N,) from `local_difference`.
-    """
-    alone = np.maximum(candidates.hops[:, 0], candidates.hops[:, 1]) > LONGEST_ALONE
-    return np.where(has_both(weights), difference > MOST_DIFFERENT, alone)
 
 
 def local_difference(

@@ -99,7 +99,7 @@ def _replace_outliers(start, stop, pixels, unknown, offsets, ways, step, candida
     room  sights (T, n, 5), for what `_look_up` writes; and verdicts uint8 (2, T, H, W) on the pixels in each direction,
           at first `UNTESTED`. Threads that test the same pixel come to the same verdict
     """
-    frame, position, _, hops, colour = candidates
+    frame, position, _, hops, colour, _ = candidates
     motion, disagreement, threshold = ways
     sights, verdicts = room
     for t in range(start, stop):

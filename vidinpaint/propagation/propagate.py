@@ -7,11 +7,12 @@ import numpy as np
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.numerics.mask_pixels import MaskPixels
 from vidinpaint.numerics.morphology import areas
-from vidinpaint.propagation.agreement import is_doubtful, local_difference
+from vidinpaint.propagation.agreement import local_difference
 from vidinpaint.propagation.fuse import candidate_weights, fuse, has_any
 from vidinpaint.propagation.lasting_sources import prefer_lasting
 from vidinpaint.propagation.mismatch import measure_mismatch
 from vidinpaint.propagation.seams import close_seams
+from vidinpaint.propagation.strained_traces import drop_strained
 from vidinpaint.propagation.trace import find_candidates
 
 ALL = slice(None)
@@ -25,15 +26,17 @@ def propagate(
     flow: FlowPair,
     frames: slice = ALL,
     mismatch: np.ndarray | None = None,
-) -> None:
+) -> np.ndarray:
     """Propagate, in place, what any frame shows: first along consistent flow, then the rest along inconsistent flow.
 
     pixels float32 (T, H, W, 3), unknown bool (T, H, W): set to False where a pixel was found. Pixels found in the
     strict round are known to the lenient one. frames: those to complete; the others are only sources.
-    mismatch: see `measure_mismatch`; default: not measured.
+    mismatch: see `measure_mismatch`; default: not measured. Returns the strain, see `drop_strained`.
     """
-    propagate_once(pixels, unknown, flow, STRICT, frames, mismatch=mismatch)
-    propagate_once(pixels, unknown, flow, LENIENT, frames, leave_doubtful=True, mismatch=mismatch)
+    strain = np.zeros(unknown.shape, np.uint8)
+    for threshold in (STRICT, LENIENT):
+        propagate_once(pixels, unknown, flow, threshold, frames, strain, mismatch)
+    return strain
 
 
 def propagate_once(
@@ -42,12 +45,13 @@ def propagate_once(
     flow: FlowPair,
     threshold: float,
     frames: slice = ALL,
-    leave_doubtful: bool = False,
+    strain: np.ndarray | None = None,
     mismatch: np.ndarray | None = None,
     doubted: np.ndarray | None = None,
 ) -> None:
-    """One round of `propagate` at one threshold; `leave_doubtful`: pixels that `is_doubtful` stay unknown.
+    """One round of `propagate` at one threshold.
 
+    strain: see `drop_strained`. Default: no trace is dropped.
     doubted bool (T, H, W): known pixels that are no sources. Default: none.
     """
     parts = _parts(unknown, frames)
@@ -55,7 +59,7 @@ def propagate_once(
     for part in parts:
         mask_pixels = MaskPixels.of(unknown, part)
         if len(mask_pixels):
-            _propagate_part(pixels, hidden, unknown, mask_pixels, flow, threshold, leave_doubtful, mismatch)
+            _propagate_part(pixels, hidden, unknown, mask_pixels, flow, threshold, strain, mismatch)
 
 
 def _parts(unknown: np.ndarray, frames: slice) -> list[slice]:
@@ -73,7 +77,7 @@ def _propagate_part(
     mask_pixels: MaskPixels,
     flow: FlowPair,
     threshold: float,
-    leave_doubtful: bool,
+    strain: np.ndarray | None,
     mismatch: np.ndarray | None,
 ) -> None:
     """As `propagate_once`, for the given mask pixels; `hidden` bool (T, H, W): pixels that are no sources."""
@@ -85,8 +89,8 @@ def _propagate_part(
     if not weights.any():
         return
     difference = local_difference(index, mask_pixels, candidates, weights)
-    if leave_doubtful:
-        weights[is_doubtful(candidates, weights, difference)] = 0
+    if strain is not None:
+        drop_strained(mask_pixels, candidates, difference, weights, strain)
     if mismatch is not None:
         measure_mismatch(pixels, hidden, mask_pixels, candidates, weights, mismatch)
     close_seams(pixels, hidden, mask_pixels, index, candidates, weights, fuse(candidates, weights), difference)

@@ -10,6 +10,8 @@ import numpy as np
 
 from vidinpaint.core.errors import MaskCoverageError
 from vidinpaint.core.flow_pair import FlowPair
+from vidinpaint.flow.strain import mean_strain
+from vidinpaint.numerics.laplace import interpolate_in_place
 from vidinpaint.numerics.morphology import areas
 from vidinpaint.propagation.mismatch import set_matching
 from vidinpaint.propagation.propagate import LENIENT, propagate_once
@@ -18,6 +20,8 @@ InpaintImage = Callable[[np.ndarray, np.ndarray], np.ndarray]
 InpaintFrame = Callable[[int, np.ndarray, np.ndarray], np.ndarray]
 
 KEY_FRAMES = 6  # at most, before the remaining pixels are inpainted frame by frame
+MIN_YIELD = 0.15  # of all unknown pixels; after a key frame that fills fewer, the rest lies where flow leads nowhere
+RESTLESS = 0.1  # mean strain at which the unknown pixels of a frame count half: they would not get far
 MIN_PIXELS, MIN_SHARE = 30, 0.05  # unknown pixels of a key frame: at least so many, and this share of the first one's
 
 
@@ -26,24 +30,27 @@ def synthesise_remaining(
     unknown: np.ndarray,
     flow: FlowPair,
     inpaint: InpaintFrame,
-    inpaint_remainder: InpaintImage,
+    inpaint_remainder: InpaintImage | None = None,
     mismatch: np.ndarray | None = None,
     doubted: np.ndarray | None = None,
     preference: np.ndarray | float = 1.0,
+    strain: np.ndarray | None = None,
 ) -> np.ndarray:
     """Inpaint all unknown pixels, in place; returns int16 (T, H, W): the key frame a pixel came from, -1 for none.
 
-    pixels float32 (T, H, W, 3) in [0, 1], unknown bool (T, H, W); inpaint(t, image (H, W, 3), mask (H, W)) -> image,
-    for key frames; inpaint_remainder(image, mask) -> image, for pixels that remain at the end. mismatch: as in
-    `measure_mismatch`, 0 on key frames; default: not measured. doubted: see `propagate_once`. preference float (T,):
-    weights of the frames when key frames are selected; default: all the same.
+    pixels, unknown    float32 (T, H, W, 3) in [0, 1], and bool (T, H, W)
+    inpaint            (t, image (H, W, 3), mask (H, W)) -> image, for key frames
+    inpaint_remainder  (image, mask) -> image, for pixels that remain at the end. Default: smooth interpolation
+    mismatch           as in `measure_mismatch`, 0 on key frames. Default: not measured
+    doubted, strain    see `propagate_once`
+    preference         float (T,): weights of the frames when key frames are selected. Default: all the same
     """
     origin = np.full(unknown.shape, -1, np.int16)
     enough = max(MIN_PIXELS, MIN_SHARE * int(areas(unknown).max()))
     for _ in range(KEY_FRAMES):
         remaining = areas(unknown)
         remaining[unknown.all((1, 2))] = 0  # an image method needs known pixels
-        key = _key_frame(remaining * preference)
+        key = _key_frame(remaining * preference / (1 + mean_strain(flow, unknown) / RESTLESS))
         if remaining[key] < enough:
             break
         before = unknown.copy()
@@ -51,19 +58,24 @@ def synthesise_remaining(
         if mismatch is not None:
             set_matching(mismatch[key], unknown[key])
         unknown[key] = False
-        propagate_once(pixels, unknown, flow, LENIENT, mismatch=mismatch, doubted=doubted)
+        propagate_once(pixels, unknown, flow, LENIENT, strain=strain, mismatch=mismatch, doubted=doubted)
         origin[before & ~unknown] = key
+        if np.count_nonzero(unknown) > (1 - MIN_YIELD) * np.count_nonzero(before):
+            break
     fully_masked = unknown.all((1, 2))
-    for t in np.flatnonzero(unknown.any((1, 2)) & ~fully_masked):
-        pixels[t] = inpaint_remainder(pixels[t], unknown[t])
-        unknown[t] = False
+    unknown[fully_masked] = False
+    if inpaint_remainder:
+        for t in np.flatnonzero(unknown.any((1, 2))):
+            pixels[t] = inpaint_remainder(pixels[t], unknown[t])
+    else:
+        interpolate_in_place(pixels, unknown)
+    unknown[:] = False
     usable = np.flatnonzero(~fully_masked)
     for t in np.flatnonzero(fully_masked):
         if not len(usable):
             actual = "a window that the masks cover completely"
             raise MaskCoverageError("at least one known pixel in each window", actual, "Make the masks smaller.")
         pixels[t] = pixels[usable[np.argmin(np.abs(usable - t))]]
-        unknown[t] = False
     return origin
 
 

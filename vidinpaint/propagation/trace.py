@@ -12,6 +12,7 @@ from typing import NamedTuple
 import numpy as np
 
 from vidinpaint.core.flow_pair import FlowPair
+from vidinpaint.flow.strain import strain_at
 from vidinpaint.numerics.kernels import inner, kernel, run_in_ranges
 from vidinpaint.numerics.mask_pixels import MaskPixels
 from vidinpaint.numerics.threads import shared_out
@@ -35,6 +36,7 @@ class Candidates(NamedTuple):
     error     float32 (N, 2): forward-backward errors summed along the way
     hops      int32 (N, 2): number of frames followed
     colour    float32 (N, 2, 3) RGB in [0, 1]
+    strain    float32 (N, 2): how far the flow has deformed the picture along the way; see `flow/strain.py`
     """
 
     frame: np.ndarray
@@ -42,6 +44,7 @@ class Candidates(NamedTuple):
     error: np.ndarray
     hops: np.ndarray
     colour: np.ndarray
+    strain: np.ndarray
 
 
 class _Ways(NamedTuple):
@@ -83,6 +86,7 @@ def find_candidates(
         error=np.zeros((count, 2), np.float32),
         hops=np.zeros((count, 2), np.int32),
         colour=np.zeros((count, 2, 3), np.float32),
+        strain=np.zeros((count, 2), np.float32),
     )
     camera = flow.camera
     ways = _Ways(
@@ -117,19 +121,18 @@ def _allowed(camera: np.ndarray) -> np.ndarray:
 def _trace(start, stop, t, side, unknown, mask_pixels, index, ways, candidates):  # type: ignore[no-untyped-def]
     """Trace the entries start to stop, all of frame t, forward (side 0) or backward (side 1)."""
     _, ys, xs = mask_pixels
-    frame, position, error, hops, _ = candidates
+    frame, position, error, hops, _, strain = candidates
     motion, disagreement = ways.motion[side], ways.disagreement[side]
     camera, allowed = ways.camera[side], ways.allowed[side]
     (T, H, W), (_, rows, columns), step = unknown.shape, disagreement.shape, 1 - 2 * side
     for k in range(np.uint64(start), np.uint64(stop)):
         x, y = np.float32(xs[k]), np.float32(ys[k])
-        total, frame_now, hops_now = np.float32(0), t, 0
+        total, strained, frame_now, hops_now = np.float32(0), np.float32(0), t, 0
         relative_x, relative_y = np.float32(0), np.float32(0)
         while 0 <= frame_now + step < T:
             pair = frame_now - side
-            dx, dy, disagrees = bilinear_hop(
-                motion[pair], disagreement[pair], on_grid(x, columns, ways.step), on_grid(y, rows, ways.step)
-            )
+            column, row = on_grid(x, columns, ways.step), on_grid(y, rows, ways.step)
+            dx, dy, disagrees = bilinear_hop(motion[pair], disagreement[pair], column, row)
             if disagrees > ways.threshold:
                 break
             before_x, before_y = relative_x, relative_y
@@ -137,25 +140,27 @@ def _trace(start, stop, t, side, unknown, mask_pixels, index, ways, candidates):
             if hops_now > 0:
                 if (relative_x - before_x) ** 2 + (relative_y - before_y) ** 2 > allowed[pair] ** 2:
                     break
-                if _join(k, side, unknown, index[frame_now], x, y, total, hops_now, candidates):
+                if _join(k, side, unknown, index[frame_now], x, y, (total, strained, hops_now), candidates):
                     break
+            strained += strain_at(motion[pair], column, row, ways.step)
             x, y = x + dx, y + dy
             frame_now, hops_now, total = frame_now + step, hops_now + 1, total + disagrees
             if not (0 <= x <= W - 1 and 0 <= y <= H - 1):
                 break
             if all_known(unknown[frame_now], x, y):
                 frame[k, side], hops[k, side], error[k, side] = frame_now, hops_now, total
-                position[k, side, 0], position[k, side, 1] = x, y
+                position[k, side, 0], position[k, side, 1], strain[k, side] = x, y, strained
                 break
 
 
 @inner
-def _join(k, side, unknown, index, x, y, total, hops_now, candidates):  # type: ignore[no-untyped-def]
+def _join(k, side, unknown, index, x, y, so_far, candidates):  # type: ignore[no-untyped-def]
     """Whether most of the pixels around (x, y) were traced to one place, or to none; entry k then goes there, too.
 
-    index (H, W): the entries of the frame that was reached; total, hops_now: errors and hops up to it.
+    index (H, W): the entries of the frame that was reached; so_far: errors, strain and hops up to it.
     """
-    frame, position, error, hops, _ = candidates
+    frame, position, error, hops, _, strain = candidates
+    total, strained, hops_now = so_far
     x0, y0, x1, y1, a, b, c, d = around(x, y, *index.shape)
     column, row = (x0 if x - x0 < HALF else x1), (y0 if y - y0 < HALF else y1)
     nearest = index[row, column]
@@ -184,7 +189,7 @@ def _join(k, side, unknown, index, x, y, total, hops_now, candidates):  # type: 
     if not all_known(unknown[source], x, y):
         return False
     frame[k, side], hops[k, side], error[k, side] = source, hops_now + hops[nearest, side], total + more / covered
-    position[k, side, 0], position[k, side, 1] = x, y
+    position[k, side, 0], position[k, side, 1], strain[k, side] = x, y, strained + strain[nearest, side]
     return True
 
 

@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from functools import partial
 from typing import Any, ClassVar
 
 import numpy as np
@@ -142,7 +141,8 @@ def _surroundings(unknown: np.ndarray, steps: int, height: int, width: int) -> B
 def _draft(frames: np.ndarray, mask: np.ndarray, flow: FlowPair) -> np.ndarray:
     """A quick result on which flow can be estimated: float32 (T, h, w, 3)."""
     pixels, unknown = frames.copy(), mask.copy()
-    propagate(pixels, unknown, flow)
-    telea = partial(inpaint_array, Telea())
-    synthesise_remaining(pixels, unknown, flow, lambda _, image, image_mask: telea(image, image_mask), telea)
+    strain = propagate(pixels, unknown, flow)
+    synthesise_remaining(
+        pixels, unknown, flow, lambda _, image, gaps: inpaint_array(Telea(), image, gaps), strain=strain
+    )
     return pixels

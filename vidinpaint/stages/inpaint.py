@@ -40,7 +40,7 @@ HARDLY_FOUND = 0.9
 """Unfilled share from which on a window knows no more than the reference frames, which take patches from whole
 frames. Below it, what they synthesise would not meet what the window has propagated, and the seam would become fog."""
 MIN_EXTENDED = 1.01  # times the pixels of the masks
-PATCHES, MOVING_PATCHES = "patchmatch", "video_patchmatch"
+PATCHES, MOVING_PATCHES, SMOOTH = "patchmatch", "video_patchmatch", "harmonic"
 MAX_MOVING = 1_000_000  # pixels of all frames of a crop whose motion is synthesised; a core takes two minutes
 
 
@@ -58,7 +58,7 @@ class Inpaint(UsesInpainters):
     moving_textures: bool = setting(
         True, f"Whether {MOVING_PATCHES} takes over from {PATCHES} where spray or restless water surround the mask."
     )
-    remainder_method: str = setting("harmonic", "Inpainter for the few pixels that remain, frame by frame.")
+    remainder_method: str = setting(SMOOTH, "Inpainter for the few pixels that remain, frame by frame.")
     name: ClassVar[str] = "inpaint"
     phase: ClassVar[Phase] = "compute"
 
@@ -86,7 +86,7 @@ class Inpaint(UsesInpainters):
         if isinstance(inpainter, VideoInpainter):
             return propagated.synthesised(inpaint_frames(inpainter, propagated.pixels, propagated.unfilled))
         pixels, unknown = copied(propagated.pixels), propagated.unfilled
-        mismatch = None if propagated.mismatch is None else propagated.mismatch.copy()
+        mismatch, strain = (None if each is None else each.copy() for each in (propagated.mismatch, propagated.strain))
         is_thin = mismatch is not None and not np.isnan(mismatch[unknown]).any()
         if is_thin and come_and_go(mask[:, *crop.slices]):
             return replace(propagated.synthesised(smooth_interpolation(pixels, unknown)), mismatch=mismatch)
@@ -100,10 +100,11 @@ class Inpaint(UsesInpainters):
         if many and has_seen_all and (uncovers or _is_extended(mask, masks, window)):
             references, synthesise = None, reference_frames.synthesise
         key_frames = _KeyFrames(owned, mask[window.owned], crop, references, synthesise)
-        remainder = image_synthesis(self.remainder_method, self.options, 1.0)
+        is_smooth = self.remainder_method == SMOOTH and SMOOTH not in self.options  # then all frames are done at once
+        remainder = None if is_smooth else image_synthesis(self.remainder_method, self.options, 1.0)
         origin = synthesise_remaining(
             pixels, unknown, flow.cut(window.owned), key_frames, remainder, mismatch, propagated.doubted,
-            key_frames.preference(),
+            key_frames.preference(), strain,
         )  # fmt: skip
         source = propagated.source_with(Source.SYNTHESISED, propagated.unfilled)
         for key, key_source in key_frames.sources.items():

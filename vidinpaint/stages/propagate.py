@@ -38,7 +38,7 @@ class Propagate:
         if doubted is not None:
             unknown |= doubted  # so that the background is synthesised from the background beside it
         thin = thin_parts(crop_mask[owned], clip.height)
-        mismatch = None
+        mismatch = strain = None
         if thin.any():
             mismatch = np.full(crop_mask.shape, np.nan, np.float32)
             mismatch[owned][thin] = np.inf
@@ -46,9 +46,9 @@ class Propagate:
             # the mismatch tells how far to trust each pixel, so that one round is enough
             propagate_once(pixels, unknown, flow, LENIENT, owned, mismatch=mismatch)
         else:
-            propagate(pixels, unknown, flow, owned, mismatch)
+            strain = propagate(pixels, unknown, flow, owned, mismatch)
         source = at_rest.source_with(Source.PROPAGATED, crop_mask)[owned]
         source[unknown[owned] & crop_mask[owned]] = Source.UNFILLED
-        mismatch, doubted = (None if each is None else each[owned] for each in (mismatch, doubted))
+        mismatch, doubted, strain = (None if each is None else each[owned] for each in (mismatch, doubted, strain))
         is_most = len(source) > MOSTLY_OWNED * len(pixels)
-        return Canvas(pixels[owned] if is_most else pixels[owned].copy(), source, mismatch, doubted)
+        return Canvas(pixels[owned] if is_most else pixels[owned].copy(), source, mismatch, doubted, strain)

@@ -20,9 +20,9 @@ HALF = np.float32(0.5)
 def strain_at(field, x, y, step):  # type: ignore[no-untyped-def]
     """For kernels: that of flow (h, w, 2) at a place among its samples, which are `step` pixels apart."""
     rows, columns, _ = field.shape
-    i, j = np.uint32(x + HALF), np.uint32(y + HALF)
-    left, right = np.uint32(max(i - SPAN, 0)), np.uint32(min(i + SPAN, columns - 1))
-    above, below = np.uint32(max(j - SPAN, 0)), np.uint32(min(j + SPAN, rows - 1))
+    column, row = int(x + HALF), int(y + HALF)
+    left, i, right = np.uint32(max(column - SPAN, 0)), np.uint32(column), np.uint32(min(column + SPAN, columns - 1))
+    above, j, below = np.uint32(max(row - SPAN, 0)), np.uint32(row), np.uint32(min(row + SPAN, rows - 1))
     across = np.sqrt((field[j, right, 0] - field[j, left, 0]) ** 2 + (field[j, right, 1] - field[j, left, 1]) ** 2)
     down = np.sqrt((field[below, i, 0] - field[above, i, 0]) ** 2 + (field[below, i, 1] - field[above, i, 1]) ** 2)
     return max((across + down) / np.float32(2 * SPAN * step) - ELASTIC, np.float32(0))

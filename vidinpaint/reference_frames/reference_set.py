@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property, partial
 from itertools import islice
+from typing import Any, NamedTuple
 
 import cv2
 import numpy as np
@@ -31,6 +32,18 @@ Homographies = Mapping[tuple[int, int], np.ndarray | None]
 """float64 (3, 3) between two frames, by their indices in the clip; None where they do not match."""
 
 
+class Filling(NamedTuple):
+    """N pixels of a frame that became known: flat places int (N,), pixels float32 (N, 3), provenance uint8 (N,)."""
+
+    places: np.ndarray
+    pixels: np.ndarray
+    provenance: np.ndarray
+
+
+Steps = Callable[[str, Callable[[int], Filling], Sequence[int]], list[Filling]]
+"""steps(name, compute, numbers): what compute(number) returns for each; name and number identify it within a shot."""
+
+
 @dataclass(frozen=True)
 class ReferenceFrame:
     """A frame of the shot, and where each of its pixels came from: provenance uint8 (H, W), `Source`."""
@@ -45,11 +58,21 @@ class ReferenceFrame:
 
     def with_pixels(self, box: Box, pixels: np.ndarray, region: np.ndarray, provenance: np.ndarray) -> "ReferenceFrame":
         """A copy with the pixels of a crop where `region` bool (h, w) is True; its features stay as they were."""
+        rows, columns = np.nonzero(region)
+        places = (box.y + rows) * self.provenance.shape[1] + box.x + columns
+        return self.filled(Filling(places, pixels[region], provenance[region]))
+
+    def filled(self, filling: Filling) -> "ReferenceFrame":
+        """A copy in which these pixels are known."""
         own_pixels, own_mask, own_provenance = self.frame.pixels.copy(), self.frame.mask.copy(), self.provenance.copy()
-        own_pixels[box.slices][region] = pixels[region]
-        own_mask[box.slices][region] = False
-        own_provenance[box.slices][region] = provenance[region]
+        at = np.unravel_index(filling.places, own_mask.shape)
+        own_pixels[at], own_mask[at], own_provenance[at] = filling.pixels, False, filling.provenance
         return ReferenceFrame(replace(self.frame, pixels=own_pixels, mask=own_mask), own_provenance)
+
+    def filling(self, earlier: "ReferenceFrame") -> Filling:
+        """What is known here, and was not in an earlier state of the frame."""
+        new = earlier.frame.mask & ~self.frame.mask
+        return Filling(np.flatnonzero(new).astype(np.int32), self.frame.pixels[new], self.provenance[new])
 
 
 class ReferenceSet:
@@ -58,6 +81,8 @@ class ReferenceSet:
     read        returns the frames to complete
     synthesise  (image float32 (h, w, 3), mask bool (h, w)) -> image, all of it known
     has_plates  whether clean plates may be among the frames. Default: False
+
+    Its `steps` carry out the costly work; workers that share a shot replace them.
     """
 
     def __init__(
@@ -65,6 +90,7 @@ class ReferenceSet:
     ) -> None:
         self._read = read
         self.synthesise, self.has_plates = synthesise, has_plates
+        self.steps: Steps = lambda name, compute, numbers: in_threads(compute, numbers)
         self._alignments = _Alignments()
         self._undisturbed: dict[int, float] = {}
 
@@ -85,9 +111,21 @@ class ReferenceSet:
         """All reference frames, completed."""
         frames = self._judged([frame for frame in self._read() if not frame.mask.all()])
         incomplete = tuple(ReferenceFrame.of(frame) for frame in frames)
-        references = in_threads(partial(_complete, sources=incomplete, alignments=self._alignments), incomplete)
-        references = self._without_gaps(references)
+        references = self._without_gaps(self._completed("seen", incomplete, incomplete))
         return tuple(replace(reference, frame=_half_precision(reference.frame)) for reference in references)
+
+    def _completed(
+        self, name: str, references: Sequence[ReferenceFrame], sources: Sequence[ReferenceFrame]
+    ) -> list[ReferenceFrame]:
+        """The reference frames with what the sources show of them; name: see `Steps`."""
+
+        def shown(number: int) -> Filling:
+            return _complete(references[number], sources, self._alignments).filling(references[number])
+
+        completed, numbers = list(references), [number for number, one in enumerate(references) if one.frame.mask.any()]
+        for number, filling in zip(numbers, self.steps(name, shown, numbers)):
+            completed[number] = references[number].filled(filling)
+        return completed
 
     def _without_gaps(self, references: list[ReferenceFrame]) -> list[ReferenceFrame]:
         """What none of them shows is synthesised in one of them, and carried to the others; until nothing is left."""
@@ -97,12 +135,12 @@ class ReferenceSet:
             if not any(unknown):
                 break
             largest = int(np.argmax(undisturbed * unknown))
-            synthesised = self._synthesised(references[largest])
+            (filling,) = self.steps("synthesised", partial(self._synthesised, references), [largest])
+            synthesised = references[largest].filled(filling)
             if undisturbed.min() < 1:  # it is better at any cost than a copy of what passes by
                 synthesised = replace(synthesised, frame=replace(synthesised.frame, is_plate=True))
             references[largest] = synthesised
-            complete = partial(_complete, sources=(synthesised,), alignments=self._alignments)
-            references = in_threads(complete, references)
+            references = self._completed(f"from{largest}", references, (synthesised,))
         return references
 
     def _judged(self, frames: Sequence[ShotFrame]) -> list[ShotFrame]:
@@ -144,11 +182,15 @@ class ReferenceSet:
         provenance[region] = np.where(index >= 0, _provenance(index, warped), provenance[region])
         return result, provenance
 
-    def _synthesised(self, reference: ReferenceFrame) -> ReferenceFrame:
-        mask = reference.frame.mask
-        pixels = self.synthesise(reference.frame.pixels, mask)
-        whole = Box(0, 0, mask.shape[1], mask.shape[0])
-        return reference.with_pixels(whole, pixels, mask, np.full(mask.shape, Source.SYNTHESISED, np.uint8))
+    def _synthesised(self, references: Sequence[ReferenceFrame], number: int) -> Filling:
+        frame = references[number].frame
+        pixels = self.synthesise(frame.pixels, frame.mask)[frame.mask]
+        return Filling(np.flatnonzero(frame.mask), pixels, np.full(len(pixels), Source.SYNTHESISED, np.uint8))
+
+
+def reference_sets(shot_values: Mapping[str, Any]) -> list[ReferenceSet]:
+    """Those among the values of the shot phase, whatever a pipeline calls them."""
+    return [value for value in shot_values.values() if isinstance(value, ReferenceSet)]
 
 
 class _Alignments:

@@ -38,6 +38,7 @@ from vidinpaint.execution.jobs.plan_file import known_values, read_values
 from vidinpaint.execution.jobs.report_assembly import assemble_report
 from vidinpaint.execution.jobs.report_publishing import publish_report
 from vidinpaint.execution.jobs.shared_results import SharedResults
+from vidinpaint.execution.jobs.shared_steps import share_steps
 from vidinpaint.execution.runners.stage_watch import WindowFacts
 from vidinpaint.execution.runners.window_run import WindowRun
 from vidinpaint.execution.storage.containment import make_inside
@@ -188,7 +189,8 @@ class ClipSession:
         return [window.index for window in self.plan.windows if self._record(window, thorough) is None]
 
     def compute(self, index: int) -> WindowFacts:
-        """Compute and store one window; returns the facts about it."""
+        """Compute and store one window, while other workers may compute others; returns the facts about it."""
+        self.run.of_shot = self._share_shot
         window = self.plan.windows[index]
         facts = self.run.watch.of(window)
         self.run.compute(self.run.read(window), self.run.write)
@@ -246,6 +248,13 @@ class ClipSession:
 
     def __exit__(self, *_: object) -> None:
         self.close()
+
+    def _share_shot(self, shot_values: Mapping[str, Any]) -> None:
+        windows = sum(window.shot == shot_values["shot"] and bool(window.crops) for window in self.plan.windows)
+        if windows > 1 and isinstance(self.store, DiskStore):
+            share_steps(self.store.folder, self.identity.result, shot_values)
+        if self.job.keep_work:
+            self._alignments.keep(shot_values)
 
     def _record(self, window: Window, thorough: bool) -> WindowRecord | None:
         record = self.store.read(window.index, window_fingerprint(self.identity.result, window), thorough)

@@ -11,7 +11,7 @@ import numpy as np
 
 from vidinpaint.execution.storage.folder import Folder
 from vidinpaint.reference_frames.alignment import IDENTITY
-from vidinpaint.reference_frames.reference_set import ReferenceSet
+from vidinpaint.reference_frames.reference_set import reference_sets
 
 
 class KeptAlignments:
@@ -29,7 +29,7 @@ class KeptAlignments:
     def keep(self, shot_values: Mapping[str, Any]) -> None:
         """Store those of one shot, given the values of the shot phase."""
         shot = shot_values["shot"]
-        for references in _reference_sets(shot_values) if shot not in self._kept else ():
+        for references in reference_sets(shot_values) if shot not in self._kept else ():
             if found := references.alignments:
                 written = [[*pair, None if one is None else one.tolist()] for pair, one in found.items()]
                 self._folder.put_text(json.dumps(written) + "\n", f"{self._prefix}{_ending(shot)}")
@@ -38,7 +38,7 @@ class KeptAlignments:
 
 def use_alignments(folder: Folder, names: Iterable[str], shot_values: Mapping[str, Any]) -> None:
     """Have the reference frames of a shot start from what is stored in the files `names`, unless they have started."""
-    for references in _reference_sets(shot_values):
+    for references in reference_sets(shot_values):
         for name in names:
             if name.endswith(_ending(shot_values["shot"])) and not references.alignments:
                 written = json.loads(folder.text(name) or "[]")
@@ -48,10 +48,6 @@ def use_alignments(folder: Folder, names: Iterable[str], shot_values: Mapping[st
 
 def _homography(written: list[list[float]] | None) -> np.ndarray | None:
     return IDENTITY if written == IDENTITY.tolist() else None if written is None else np.array(written)
-
-
-def _reference_sets(shot_values: Mapping[str, Any]) -> list[ReferenceSet]:
-    return [value for value in shot_values.values() if isinstance(value, ReferenceSet)]
 
 
 def _ending(shot: int) -> str:

@@ -1,0 +1,67 @@
+"""`SharedSteps`: workers complete the reference frames of a shot together, through the job's work folder.
+
+A worker marks a step as begun, computes it and stores the result. It leaves the steps that others have begun for last,
+and computes those itself that are still not stored by then. So nobody waits, also not for a worker that has died; and
+since a step has the same result for all, it does no harm if two compute it.
+"""
+
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
+from typing import Any
+from zipfile import BadZipFile
+
+import numpy as np
+
+from vidinpaint.execution.storage.folder import Folder
+from vidinpaint.execution.storage.places import storage_errors
+from vidinpaint.numerics.threads import one_opencv_thread
+from vidinpaint.reference_frames.reference_set import Filling, reference_sets
+
+
+def share_steps(folder: Folder, run: str, shot_values: Mapping[str, Any]) -> None:
+    """Have the reference frames among the values of the shot phase use the folder; run: fingerprint of the run."""
+    for references in reference_sets(shot_values):
+        references.steps = SharedSteps(folder, f"references.{run[:24]}.{shot_values['shot']:06d}")
+
+
+class SharedSteps:
+    """See `Steps`; prefix: of the names of their files."""
+
+    def __init__(self, folder: Folder, prefix: str) -> None:
+        self._folder, self._prefix = folder, prefix
+
+    def __call__(self, name: str, compute: Callable[[int], Filling], numbers: Sequence[int]) -> list[Filling]:
+        with one_opencv_thread():  # as without sharing: OpenCV's results may depend on its threads
+            return self._results(name, compute, numbers)
+
+    def _results(self, name: str, compute: Callable[[int], Filling], numbers: Sequence[int]) -> list[Filling]:
+        files = {number: f"{self._prefix}.{name}.{number}.npz" for number in numbers}
+        own = {number: self._store(file, compute(number)) for number, file in files.items() if self._begin(file)}
+        return [
+            own.get(number) or self._load(file) or self._store(file, compute(number)) for number, file in files.items()
+        ]
+
+    def _begin(self, file: str) -> bool:
+        """Whether nobody had."""
+        is_new = self._folder.size(f"{file}.begun") is None
+        if is_new:
+            self._folder.put_text("\n", f"{file}.begun")
+        return is_new
+
+    def _store(self, file: str, filling: Filling) -> Filling:
+        scratch = self._folder.scratch(".npz")
+        try:
+            with storage_errors(self._folder.place):
+                np.savez(scratch, **filling._asdict())
+            self._folder.put(scratch, file)
+        finally:
+            scratch.unlink(missing_ok=True)
+        return filling
+
+    def _load(self, file: str) -> Filling | None:
+        """None if it is missing or damaged; the format has checksums."""
+        if path := self._folder.file(file):
+            damaged = BadZipFile, EOFError, KeyError, OSError, ValueError
+            with suppress(*damaged), path.open("rb") as opened, np.load(opened) as stored:
+                return Filling(*(stored[field] for field in Filling._fields))
+        return None

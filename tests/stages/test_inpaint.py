@@ -96,6 +96,8 @@ def test_a_shadow_that_the_masks_of_the_window_cover_is_not_taken_from_reference
     assert (inpainted(Inpaint(), 0, frames).source[:, MASK] == Source.PROPAGATED).all()
     assert (inpainted(Inpaint(), 0, frames, follows=True, more=3).source[:, MASK] == Source.PROPAGATED).all()
     assert (inpainted(Inpaint(), 0, frames, planned=0.5).source[:, MASK] == Source.SYNTHESISED).all()
+    plate = replace(ShotFrame.of(-30, SCENE, np.zeros_like(MASK)), is_plate=True)
+    assert np.abs(inpainted(Inpaint(), 0, [*frames, plate], follows=True).pixels - SCENE).max() < 0.02
     result = inpainted(Inpaint(), 0, frames, follows=True)
     assert (result.source[:, MASK] == Source.SYNTHESISED).all()
     assert result.pixels[:, MASK].mean() > 0.8 * SCENE[MASK].mean()

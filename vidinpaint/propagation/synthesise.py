@@ -49,9 +49,9 @@ def synthesise_remaining(
     enough = max(MIN_PIXELS, MIN_SHARE * int(areas(unknown).max()))
     for _ in range(KEY_FRAMES):
         remaining = areas(unknown)
-        remaining[unknown.all((1, 2))] = 0  # an image method needs known pixels
+        remaining[(remaining < enough) | unknown.all((1, 2))] = 0  # an image method needs known pixels
         key = _key_frame(remaining * preference / (1 + mean_strain(flow, unknown) / RESTLESS))
-        if remaining[key] < enough:
+        if not remaining[key]:
             break
         before = unknown.copy()
         pixels[key] = inpaint(key, pixels[key], unknown[key])

@@ -89,7 +89,7 @@ class ReferenceSet:
         self, read: Callable[[], Sequence[ShotFrame]], synthesise: InpaintImage, has_plates: bool = False
     ) -> None:
         self._read = read
-        self.synthesise, self.has_plates = synthesise, has_plates
+        self.synthesise, self._has_plates = synthesise, has_plates
         self.steps: Steps = lambda name, compute, numbers: in_threads(compute, numbers)
         self._alignments = _Alignments()
         self._undisturbed: dict[int, float] = {}
@@ -105,6 +105,12 @@ class ReferenceSet:
     def use_alignments(self, found: Homographies) -> None:
         """Start from the homographies that an earlier run has found, which takes half the time."""
         self._alignments = _Alignments(found)
+
+    def only_plates(self) -> "ReferenceSet | None":
+        """The clean plates alone, for a window that has followed the whole shot itself; None if there are none."""
+        if not self._has_plates:
+            return None
+        return ReferenceSet(lambda: [frame for frame in self._read() if frame.is_plate], self.synthesise)
 
     @cached_property
     def frames(self) -> tuple[ReferenceFrame, ...]:

@@ -96,9 +96,8 @@ class Inpaint(UsesInpainters):
         synthesise = image_synthesis(self.method, self.options, self.detail, self.curation)
         uncovers = mask_fit.follows or follows_object(mask) or np.count_nonzero(unknown) < HARDLY_FOUND * inpainted
         references = reference_frames if many else None
-        has_seen_all = _has_shot_alone(window, plan) and not reference_frames.has_plates
-        if many and has_seen_all and (uncovers or _is_extended(mask, masks, window)):
-            references, synthesise = None, reference_frames.synthesise
+        if many and _has_shot_alone(window, plan) and (uncovers or _is_extended(mask, masks, window)):
+            references, synthesise = reference_frames.only_plates(), reference_frames.synthesise
         key_frames = _KeyFrames(owned, mask[window.owned], crop, references, synthesise)
         is_smooth = self.remainder_method == SMOOTH and SMOOTH not in self.options  # then all frames are done at once
         remainder = None if is_smooth else image_synthesis(self.remainder_method, self.options, 1.0)

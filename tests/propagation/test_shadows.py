@@ -39,6 +39,15 @@ def test_the_dark_core_of_a_shadow_belongs_to_it() -> None:
     assert shadows(frames, GROUND, MASKS, seen_around(MASKS), NOTHING)[core].all()
 
 
+@pytest.mark.parametrize(("gain", "goes_on"), [(0.45, True), (0.8, False)])
+def test_a_deep_shadow_goes_on_over_ground_that_no_frame_shows(gain: float, goes_on: bool) -> None:
+    ground, unseen = np.full_like(GROUND, 0.7), box_masks(T, H, W, (94, 0, 66, H))
+    frames = np.where(SHADOW[..., None], np.float32(gain) * ground, ground)
+    found = shadows(frames, ground, MASKS, ~MASKS & ~unseen, NOTHING)
+    assert found[SHADOW & unseen].all() == goes_on
+    assert not found[:, :, 108:].any()
+
+
 def test_the_thin_tip_of_a_shadow_belongs_to_it() -> None:
     tip = box_masks(T, H, W, (104, 67, 24, 2))
     frames = np.where((SHADOW | tip)[..., None], np.float32(0.6) * GROUND, GROUND)

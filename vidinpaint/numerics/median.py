@@ -1,4 +1,4 @@
-"""`median`: that of NumPy without its checks, and five times as fast."""
+"""`median`: that of NumPy without its checks, and five times as fast; `robust_deviation` for kernels."""
 
 import numpy as np
 

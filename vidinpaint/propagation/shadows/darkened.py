@@ -36,6 +36,7 @@ CONTACT, UNDER = 5, 12  # pixels beside and below an object in which all that is
 MAX_UMBRA, MAX_UMBRA_TO_GROUND = 0.35, 0.5
 """Brightness of the dark under an object, relative to the mean of the frame, and to the ground farther away."""
 GAP = np.ones((9, 9), np.uint8)  # what fits into it between an object and its shadow is too dark to show any ground
+DISTINCT, AS_DARK = 0.6, (0.45, 1.3)  # gain of a shadow that its brightness tells; the range of that, in usual ones
 THINNEST = 1  # pixels; what is seen of a shadow must be thicker to be found
 PENUMBRA = 3  # pixels around a shadow that are still a little darker
 NEIGHBOURS = 6  # frames before and after that decide where a frame cannot be compared
@@ -80,7 +81,7 @@ def shadows(
     broad, tips = in_threads(lambda size: possible[size] & _is_significant(depth[size], share), range(2))
     found = np.stack(in_threads(lambda one: parts_at(*one), zip(broad, tips)))
     votes = found.view(np.int8) - (seen & ~found)
-    centres = _centres(masks)
+    centres, usual = _centres(masks), _usual_brightness(frames, background, found)
 
     def shadow(t: int) -> np.ndarray:
         mask, brightness = masks[t], channel_mean(frames[t])
@@ -88,9 +89,28 @@ def shadows(
         dark = found[t] | _carried(votes, centres, t) & (darker | ~seen[t]) | _umbra(brightness, mask) & ~seen[t]
         dark &= ~joined[t]
         own = parts_at(joined[t], dark | dilate(mask, CONTACT)) & dark
+        own |= _continued(own, brightness, usual, mask, ~seen[t] & ~joined[t] & ~others[t])
         return dilate(parts_at(own, _gaps(joined[t] | own)), PENUMBRA) & ~(others[t] & ~found[t])
 
     return np.stack(in_threads(shadow, range(len(masks))))
+
+
+def _usual_brightness(frames: np.ndarray, background: np.ndarray, found: np.ndarray) -> float:
+    """That of the shadows that were found; 0 unless it tells them from their ground."""
+    dark, lit = (channel_mean(each.reshape(-1, 3).compress(found.ravel(), 0)) for each in (frames, background))
+    return float(median(dark)) if len(dark) and median(dark) < DISTINCT * median(lit) else 0.0
+
+
+def _continued(
+    shadow: np.ndarray, brightness: np.ndarray, usual: float, mask: np.ndarray, unseen: np.ndarray
+) -> np.ndarray:
+    """bool (H, W): where a shadow at the foot of a mask goes on as dark as usual, over ground that no frame shows."""
+    if not (usual and mask.any()):
+        return np.zeros_like(mask)
+    as_dark = (brightness > AS_DARK[0] * usual) & (brightness < AS_DARK[1] * usual)
+    known = shadow & as_dark
+    known[: lowest_quarter(mask)] = False
+    return parts_at(known, as_dark & unseen & dilate(known, UNDER))
 
 
 def thinnest_shadows(masks: np.ndarray, found: np.ndarray) -> np.ndarray:

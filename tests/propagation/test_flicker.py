@@ -62,3 +62,17 @@ def test_nothing_is_spread_across_a_local_cut(step: int) -> None:
     assert not np.array_equal(reduced(frames, flow)[4], frames[4])
     flow.forward_error[4] = flow.backward_error[4] = NOT_FOLLOWED
     assert np.array_equal(reduced(frames, flow)[4], frames[4])
+
+
+def test_inconsistent_flow_leaves_no_ghost_of_another_frame() -> None:
+    flow, frames = motion(), with_flash()
+    ghost = np.abs(reduced(frames, flow) - frames)[3].sum()
+    flow.forward_error[3] = 30
+    assert np.abs(reduced(frames, flow) - frames)[3].sum() < 0.2 * ghost
+
+
+def test_a_correction_does_not_draw_the_outline_of_the_mask() -> None:
+    frames = np.full_like(TRUTH, 0.6)
+    frames[4, 18:26] = 0.2  # something darts through the mask and its surroundings
+    row = reduced(frames, motion())[4, 22, :50, 0]
+    assert np.abs(np.diff(row)).max() < 0.5 * np.ptp(row)

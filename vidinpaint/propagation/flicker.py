@@ -2,7 +2,9 @@
 
 Every frame finds its sources by itself. Where the flow is poor, consecutive frames find different ones, and the result
 jumps between them. Only changes clearly larger than those around the mask are spread over time, so that what is steady
-stays sharp, and keeps its grain. Source: Bonneel et al. 2015, Blind Video Temporal Consistency, section 3.
+stays sharp, and keeps its grain. Inconsistent flow counts less, since it leads to another thing and would leave a ghost
+of that; and corrections fade towards the known pixels, or they would draw the outline of the mask.
+Source: Bonneel et al. 2015, Blind Video Temporal Consistency, section 3.
 """
 
 from itertools import compress
@@ -16,14 +18,16 @@ from vidinpaint.core.window import Box
 from vidinpaint.numerics.channels import channel_mean
 from vidinpaint.numerics.kernels import kernel
 from vidinpaint.numerics.median import median
-from vidinpaint.numerics.morphology import bounding_box, dilate
+from vidinpaint.numerics.morphology import bounding_box, dilate, distance_outside
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.numerics.warping import bilinear_vector, on_grid, sample_colour
 
-ROUNDS = 3  # each reaches one frame farther
+ROUNDS = 2  # each reaches one frame farther
 AROUND = 5  # pixels around a mask whose change is the usual one
 AVERAGED = 5  # pixels of a side that flicker together
-MIN_FLICKER, MIN_RATIO = 1.5 / 255, 2.0  # of a correction: its size, and its square relative to the usual one
+MIN_FLICKER, MIN_RATIO = 1 / 255, 1.3  # of a correction: its size, and its square relative to the usual one
+HALF_TRUSTED, HOPELESS = 3.0, 100.0  # forward-backward error at which a frame counts half, and the largest that counts
+FADE = 4  # pixels inside a mask over which a correction sets in
 MIN_SHARE = 0.01  # of the inpainted pixels of a frame, which must flicker for it to be corrected
 
 
@@ -52,10 +56,10 @@ def reduce_flicker(pixels: np.ndarray, inpainted: np.ndarray, flow: FlowPair) ->
 
 
 def _correction(
-    pixels: np.ndarray, mask: np.ndarray, nothing: np.ndarray, flow: FlowPair, t: int, last: _Correction | None
+    pixels: np.ndarray, inpainted: np.ndarray, nothing: np.ndarray, flow: FlowPair, t: int, last: _Correction | None
 ) -> _Correction | None:
     """That of frame t; None if hardly any pixels flicker. After one, only the pixels that it has changed may."""
-    enough = MIN_SHARE * np.count_nonzero(mask)
+    mask, enough = inpainted, MIN_SHARE * np.count_nonzero(inpainted)
     if last:
         mask = np.zeros_like(mask)
         mask[last.where] = True
@@ -67,23 +71,25 @@ def _correction(
     change, colour = np.zeros((*mask.shape, 3), np.float32), np.empty(3, np.float32)
     ways = (t - 1, flow.backward[t - 1], flow.backward_error[t - 1]), (t + 1, flow.forward[t], flow.forward_error[t])
     for other, motion, error in ways:
-        followed = compared & _followed(error, flow.step, box)
-        _add_difference(pixels[t], pixels[other], nothing, motion, flow.step, box.y, box.x, followed, colour, change)
+        weight = compared * _trust(error, flow.step, box)
+        _add_difference(pixels[t], pixels[other], nothing, motion, flow.step, box.y, box.x, weight, colour, change)
     change /= 3  # to the mean of the three frames
     size = cv2.blur(channel_mean(change * change), (AVERAGED, AVERAGED))
     least = last.least if last else _least(size[compared & ~mask])
     y, x = np.divmod(np.flatnonzero(mask & (size > least)), box.width)
     if len(y) < enough:
         return None
-    share = 1 - least / size[y, x]
+    share = (1 - least / size[y, x]) * np.minimum(distance_outside(inpainted[box.slices])[y, x] / FADE, 1)
     where = y + box.y, x + box.x
     return _Correction(where, np.clip(pixels[t][where] + share[:, None] * change[y, x], 0, 1), least)
 
 
-def _followed(error: np.ndarray, step: int, box: Box) -> np.ndarray:
-    """bool (h, w): the pixels of a box from which flow with these errors leads on, and not across a local cut."""
+def _trust(error: np.ndarray, step: int, box: Box) -> np.ndarray:
+    """float32 (h, w) in [0, 1]: that of flow with these errors at the pixels of a box; 0 across a local cut."""
     rows, columns = (np.arange(part.start, part.stop) // step for part in box.slices)
-    return np.asarray((error < NOT_FOLLOWED).take(rows, 0).take(columns, 1))
+    error = error.take(rows, 0).take(columns, 1)
+    around = cv2.blur(np.minimum(error, HOPELESS), (AVERAGED, AVERAGED))
+    return np.asarray((error < NOT_FOLLOWED) / (1 + around / HALF_TRUSTED), np.float32)
 
 
 def _least(around: np.ndarray) -> np.float32:
@@ -92,17 +98,17 @@ def _least(around: np.ndarray) -> np.float32:
 
 
 @kernel
-def _add_difference(frame, other, hidden, motion, step, top, left, compared, colour, change):  # type: ignore[no-untyped-def]
+def _add_difference(frame, other, hidden, motion, step, top, left, weight, colour, change):  # type: ignore[no-untyped-def]
     """Add to change (h, w, 3), a box of the frame, how the other frame differs; colour (3,) is room to work in."""
     H, W = hidden.shape
     rows, columns, _ = motion.shape
-    for j in range(compared.shape[0]):
-        for i in range(compared.shape[1]):
-            if not compared[j, i]:
+    for j in range(weight.shape[0]):
+        for i in range(weight.shape[1]):
+            if not weight[j, i]:
                 continue
             x, y = np.float32(left + i), np.float32(top + j)
             dx, dy = bilinear_vector(motion, on_grid(x, columns, step), on_grid(y, rows, step))
             if 0 <= x + dx <= W - 1 and 0 <= y + dy <= H - 1:
                 sample_colour(other, hidden, x + dx, y + dy, colour)
                 for c in range(3):
-                    change[j, i, c] += colour[c] - frame[top + j, left + i, c]
+                    change[j, i, c] += weight[j, i] * (colour[c] - frame[top + j, left + i, c])

@@ -93,5 +93,6 @@ def _propagate_part(
         drop_strained(mask_pixels, candidates, difference, weights, strain)
     if mismatch is not None:
         measure_mismatch(pixels, hidden, mask_pixels, candidates, weights, mismatch)
-    close_seams(pixels, hidden, mask_pixels, index, candidates, weights, fuse(candidates, weights), difference)
+    fused = fuse(candidates, weights)
+    close_seams(pixels, hidden, mask_pixels, index, candidates, weights, fused, difference, flow.background)
     unknown[index >= 0] = ~has_any(weights)

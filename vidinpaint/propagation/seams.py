@@ -4,7 +4,7 @@ Per frame, the inpainted pixels u minimise  sum w |u(q) - u(p) - g(p, q)|^2 + la
 and q (Perez et al. 2003, Poisson image editing; the screening term of Bhat et al. 2008, Fourier analysis of the 2D
 screened Poisson equation). c is the fused colour; the guidance g is the difference of the candidates where both
 neighbours come from the same frame, else the source frame's own gradient. lambda is high where the two directions
-agree: there is no seam to close. Elsewhere it is low, so that a source with other light is corrected as a whole and not
+agree: there is little to mend. Elsewhere it is low, so that a source with other light is corrected as a whole and not
 only along its border: otherwise it stands out as a shard. The tie w is weak across edges: an edge takes up the error of
 what is on one side, which would otherwise spread as a glow over the plain surface on the other (Tao, Johnson,
 Paris 2010, Error-tolerant Image Compositing).
@@ -23,7 +23,9 @@ from vidinpaint.propagation.trace import Candidates
 FLOOR = 0.0001  # lambda that every pixel has
 FLOOR_PER_TIE = np.float32(0.00075)  # added; a correction reaches about 1 / sqrt(4 times this) pixels
 EDGE = np.float32(0.02)  # guidance across which a tie has a quarter of its strength
-AGREED = 2.0  # added where both directions agree
+AGREED, AGREED_BESIDE_OBJECT = 0.05, 2.0
+"""Added where both directions agree. Both may be wrong, so a seam still closes over a few pixels; but beside an object,
+it is more often the known pixel that is wrong: a sliver that its mask has missed."""
 AGREEMENT = 10 / 255  # colour difference over which that falls
 SWEEPS = 32  # at most
 MAX_LAST_CHANGE = np.float32(0.3 / 255)  # largest change of a sweep that is the last
@@ -64,15 +66,17 @@ def close_seams(
     weights: np.ndarray,
     target: np.ndarray,
     difference: np.ndarray,
+    beside_object: bool = False,
 ) -> None:
     """Solve for the mask pixels that have a colour, in place.
 
     pixels float32 (T, H, W, 3): sources and known neighbours; what is written lies in [0, 1].
     unknown bool (T, H, W), index int32 (T, H, W): the entry of each pixel or -1, weights float32 (N, 2), target
     float32 (N, 3), difference float32 (N,): colour difference of the two directions.
+    beside_object: whether the masks hide an object, of which bits may lie around them. Default: False
     """
     arrays = mask_pixels.arrays
-    screening = _screening(weights, difference)
+    screening = _screening(weights, difference, AGREED_BESIDE_OBJECT if beside_object else AGREED)
     alone = np.arange(len(target), dtype=np.uint32)[:, None].repeat(4, 1)
     equations = _Equations(target * screening[:, None], screening.copy(), alone, np.zeros(alone.shape, np.float32))
     sources = _Sources(pixels, unknown, candidates.frame, candidates.position, candidates.colour, weights)
@@ -81,9 +85,9 @@ def close_seams(
     run_in_ranges(_solve, len(index), pixels, arrays, has_any(weights), target.copy(), equations, _omega(screening))
 
 
-def _screening(weights: np.ndarray, difference: np.ndarray) -> np.ndarray:
+def _screening(weights: np.ndarray, difference: np.ndarray, most: float) -> np.ndarray:
     """float32 (N,): lambda."""
-    agreed = AGREED * np.exp(-((difference / AGREEMENT) ** 2))
+    agreed = most * np.exp(-((difference / AGREEMENT) ** 2))
     return np.asarray(FLOOR + agreed * has_both(weights), np.float32)
 
 

@@ -60,12 +60,14 @@ STEPS: dict[str, dict[str, Step]] = {
         "lines that lead the patches": Step(
             ("inpaint.patchmatch.lines=false", "reference_frames.patchmatch.lines=false")
         ),
+        "straight lines": Step(
+            function="vidinpaint.inpainters.exemplar.patchmatch.bridge_lines", instead=lambda *given: given
+        ),
         "edges that take up the errors of patches": Step(
             function="vidinpaint.inpainters.exemplar.patchmatch.relax_up_to_edges", instead=relax
         ),
         "periodic patterns": Step(("inpaint.patchmatch.repeats=false", "reference_frames.patchmatch.repeats=false")),
         "curation": Step(("inpaint.curation=false", "reference_frames.curation=false")),
-        "reference frames": Step(("reference_frames.count=1",)),
     },
     "logo": {
         "camera compensation": Step(function="vidinpaint.flow.estimate.compensate_camera"),

@@ -203,7 +203,7 @@ def test_a_guide_decides_where_the_image_is_ambiguous() -> None:
         guide = np.full((60, 60, 3), 0.25, np.float32)
         guide[:, edge // 2 :] = 0.65
         cleared = np.where(mask[..., None], np.float32(0), image)
-        guided[edge] = PatchMatch().inpaint_guided(cleared, mask, guide)[50:70, 48:72].mean()
+        guided[edge] = PatchMatch(coarsest_rounds=6).inpaint_guided(cleared, mask, guide)[50:70, 48:72].mean()
     assert guided[45] > guided[75] + 0.08
 
 

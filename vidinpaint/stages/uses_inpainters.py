@@ -1,7 +1,7 @@
 """What stages with inpainters share: an inpainter by its name, and what is done with its result."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from typing import Any
 
 import numpy as np
@@ -9,13 +9,11 @@ import numpy as np
 from vidinpaint.core.errors import SettingError
 from vidinpaint.core.registry import build, load, names
 from vidinpaint.core.settings import Settings, setting
-from vidinpaint.inpainters.curation import curated
-from vidinpaint.inpainters.exemplar.patchmatch import PatchMatch
+from vidinpaint.inpainters.exemplar.patchmatch import CuratedPatches, PatchMatch
 from vidinpaint.inpainters.exemplar.repeats import with_repeats
 from vidinpaint.inpainters.interface import ImageInpainter, VideoInpainter, inpaint_array
 from vidinpaint.inpainters.pde.coherence import Coherence
 from vidinpaint.inpainters.pde.harmonic import Harmonic
-from vidinpaint.numerics.threads import in_threads
 from vidinpaint.propagation.synthesise import InpaintImage
 
 Options = Mapping[str, Mapping[str, Any]]
@@ -71,10 +69,8 @@ def image_synthesis(name: str, options: Options, detail: float, curation: bool =
         raise SettingError("an inpainter for images", f"{name!r}, which is for videos", "Choose another method.")
 
     def synthesise(image: np.ndarray, mask: np.ndarray) -> np.ndarray:
-        if curation and type(inpainter) is PatchMatch:  # the network has learned to weigh patches, not patterns
-            methods = replace(inpainter, repeats=False), Coherence()
-            patches, lines = in_threads(lambda method: inpaint_array(method, image, mask), methods)
-            result = curated(patches, mask, lines)
+        if curation and type(inpainter) is PatchMatch:
+            result = inpaint_array(CuratedPatches(inpainter), image, mask)
             result = with_repeats(result, mask) if inpainter.repeats else result
         else:
             result = inpaint_array(inpainter, image, mask)

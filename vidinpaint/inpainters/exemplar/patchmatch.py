@@ -5,7 +5,7 @@ for differences of neighbours; the mask is inpainted according to the votes (`vo
 expectation maximisation, from a size at which the mask is shallow up to full size. Patches that touch the
 mask are never copied. Five things are essential:
 
-- Lines and edges are continued first (`coherence`), and that guess leads the first matches.
+- Lines and edges are continued first (`straight_lines`, `coherence`), and that guess leads the first matches.
 - Guessed pixels count less in comparisons the deeper they lie in the mask.
 - Differences are copied, not colours: patches adapt to the light at their destination, and large regions get their
   colours from all around the mask, which matching alone leaves to chance.
@@ -34,8 +34,8 @@ import numpy as np
 
 from vidinpaint.core.progress import report_progress
 from vidinpaint.core.settings import setting
-from vidinpaint.inpainters.curation import CURATION
-from vidinpaint.inpainters.exemplar.line_guide import along_lines
+from vidinpaint.inpainters.curation import CURATION, curated
+from vidinpaint.inpainters.exemplar.line_guide import along_lines, line_guide
 from vidinpaint.inpainters.exemplar.matching import (
     MAX_RADIUS,
     Search,
@@ -46,8 +46,9 @@ from vidinpaint.inpainters.exemplar.matching import (
 )
 from vidinpaint.inpainters.exemplar.pyramid import MIN_PATCHES, build_pyramid, clean_centres, usable_radius
 from vidinpaint.inpainters.exemplar.repeats import with_repeats
+from vidinpaint.inpainters.exemplar.straight_lines import bridge_lines
 from vidinpaint.inpainters.exemplar.texture import with_texture
-from vidinpaint.inpainters.exemplar.voting import relax_up_to_edges, vote
+from vidinpaint.inpainters.exemplar.voting import Votes, relax_up_to_edges, vote
 from vidinpaint.inpainters.interface import ImageInpainter
 from vidinpaint.inpainters.pde.harmonic import Harmonic
 from vidinpaint.inpainters.scales import Layer, enlarged
@@ -60,10 +61,11 @@ TRUST = 0.5  # factor of the weight of guessed pixels in comparisons per pixel o
 SPREAD = 8.0  # of the votes, in units of the 75th percentile of the distances; with less, plain patches outvote edges
 LAST_SPREAD = 0.02  # of the last votes, for a sharp result
 ROUGHNESS_DECAY = 0.5  # factor of the roughness per coarser size
-EXTRA_ROUNDS = 4  # per coarser size
+EXTRA_ROUNDS = 5  # per coarser size
 EXTRA_SCANS = 2  # of matching per round and coarser size
-EXTRA_RADIUS = 2  # pixels, of the patches at all coarser sizes
+EXTRA_RADIUS = 1  # pixels, of the patches at all coarser sizes
 SETTLED = 0.02  # share of the patches with a new match below which a coarser size needs no further round
+NEARBY = 64  # pixels; in clips, patches from farther away made 60 pictures worse, and cost time
 MIN_PARALLEL = 8192  # patches; with fewer, threads wait for each other longer than they work
 
 
@@ -74,8 +76,8 @@ class PatchMatch(ImageInpainter, Learned):
     lines: bool = setting(True, "Whether lines and edges are continued first, and lead the patches.")
     repeats: bool = setting(True, "Whether periodic patterns, such as windows and tiles, are continued as a whole.")
     radius: int = setting(3, "Radius of the patches.", low=1, high=MAX_RADIUS, unit="pixels")
-    rounds: int = setting(3, "Rounds of matching and voting at full size.", low=1, high=100)
-    coarsest_rounds: int = setting(6, "Rounds of matching and voting at the coarsest size.", low=1, high=1000)
+    rounds: int = setting(2, "Rounds of matching and voting at full size.", low=1, high=100)
+    coarsest_rounds: int = setting(12, "Rounds of matching and voting at the coarsest size.", low=1, high=1000)
     scans: int = setting(2, "Scans of matching per round.", low=1, high=100)
     seed: int = setting(0, "Seed of the random search.", low=0, high=1_000_000)
 
@@ -86,7 +88,9 @@ class PatchMatch(ImageInpainter, Learned):
 
     def inpaint(self, image: np.ndarray, mask: np.ndarray) -> np.ndarray:
         """See `ImageInpainter`."""
-        result = self.inpaint_guided(image, mask, along_lines(image, mask) if self.lines else None, EXTRA_RADIUS)
+        result, rest = bridge_lines(image, mask) if self.lines else (image, mask)
+        if rest.any():
+            result = self.inpaint_guided(result, rest, line_guide(result, rest) if self.lines else None, EXTRA_RADIUS)
         return with_repeats(result, mask) if self.repeats else result
 
     def inpaint_guided(
@@ -145,6 +149,26 @@ class PatchMatch(ImageInpainter, Learned):
         return (self.seed * 64 + depth) * 2048 + count
 
 
+@dataclass(frozen=True)
+class CuratedPatches(ImageInpainter):
+    """What a `PatchMatch` finds, `curated`; without repeats, which the network has not learned to weigh."""
+
+    method: PatchMatch
+
+    def margin(self, height: int, width: int) -> int:
+        return max(NEARBY, min(height, width) // 2)
+
+    def inpaint(self, image: np.ndarray, mask: np.ndarray) -> np.ndarray:
+        """See `ImageInpainter`."""
+        if self.method.lines:
+            image, mask = bridge_lines(image, mask)
+        if not mask.any():
+            return image
+        lines = along_lines(image, mask)
+        guide = line_guide(image, mask, lines) if self.method.lines else None
+        return curated(np.clip(self.method.inpaint_guided(image, mask, guide, EXTRA_RADIUS), 0, 1), mask, lines)
+
+
 def _search(mask: np.ndarray, radius: int, smallest: int, trust: float) -> Search:
     """The search with patches of a radius if enough of them are clean, otherwise with those of the smallest radius."""
     return prepare(mask, radius if clean_centres(mask, radius).sum() >= MIN_PATCHES else smallest, trust)
@@ -180,8 +204,10 @@ def _inpainted(
     """The guess after a vote. Roughness is set as voted: unlike light, it does not continue across an edge."""
     scale = max(1.0, float(np.percentile(distances, 75)))  # at least one squared grey level
     votes = vote(search, guess, layer.mask, matches, distances, spread * scale)
-    result = relax_up_to_edges(guess, layer.mask, votes)
-    result[layer.mask, 3] = votes.value[layer.mask, 3]
+    result, near = guess.copy(), np.s_[search.y.min() : search.y.max() + 1, search.x.min() : search.x.max() + 1]
+    votes = Votes(*(np.ascontiguousarray(each[near]) for each in votes))
+    result[near] = relax_up_to_edges(guess[near], layer.mask[near], votes)
+    np.copyto(result[near][..., 3], votes.value[..., 3], where=layer.mask[near])
     return result
 
 

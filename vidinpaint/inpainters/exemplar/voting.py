@@ -17,7 +17,8 @@ from vidinpaint.inpainters.exemplar.matching import CHANNELS, Search
 from vidinpaint.numerics.channels import channel_max
 from vidinpaint.numerics.kernels import inner, kernel, run_in_ranges
 
-DECAY = 0.8  # factor of the weight of a vote per pixel of depth of the centre of the patch
+DECAY = 0.6  # factor of the weight of a vote per pixel of depth of the centre of the patch
+DEEP = 32  # pixels of depth beyond which it no longer falls, or all votes would have MIN_WEIGHT
 SCREEN = 0.01  # weight of a voted colour relative to a voted difference, which keeps colours from drifting
 SWEEPS = 12  # of relaxation: few suffice, as the coarser size provides the right colours over long distances
 MIN_WEIGHT = np.float32(1e-30)  # of a match and of a sum of weights: smaller numbers would underflow to zero
@@ -53,8 +54,8 @@ def vote(
     involved[:-1] |= mask[1:]
     involved[:, :-1] |= mask[:, 1:]
     y, x = (axis.astype(np.int32) for axis in np.nonzero(involved))
-    votes = Votes(*(np.zeros_like(image) for _ in range(3)))
-    weights = DECAY**search.depth * np.exp(-(distances - distances.min()) / max(spread, 1e-6))
+    votes = Votes(*(np.zeros(image.shape, np.float32) for _ in range(3)))
+    weights = DECAY ** np.minimum(search.depth, DEEP) * np.exp(-(distances - distances.min()) / max(spread, 1e-6))
     weights = np.maximum(weights, MIN_WEIGHT).astype(np.float32)
     run_in_ranges(_vote, len(y), image, votes, y, x, search, matches, weights)
     return votes

@@ -23,6 +23,7 @@ from vidinpaint.weights.catalogue import Weights
 class GuidedPatchMatch(PatchMatch):
     """Learned: PatchMatch that starts from the shapes of `structure`, for large masks across edges."""
 
+    coarsest_rounds: int = setting(6, "Rounds at the coarsest size; more lead away from the guide.", low=1, high=1000)
     guide_size: int = setting(128, "Longest side at which the network guides.", low=32, high=512, unit="pixels")
     weights: str = setting("", "Weights of `structure`: a name that `vidinpaint models` lists, or a file.")
     device: str = setting("auto", "Device of the network: auto, cpu, cuda, cuda:1 ...")

@@ -30,7 +30,6 @@ from vidinpaint.inpainters.pde.harmonic import Harmonic
 from vidinpaint.inpainters.pde.structure_tensor import directions, known_structure_tensor, structure_tensor
 from vidinpaint.inpainters.scales import CoarseToFine
 
-TOLERANCE = 1e-4  # of colours in [0, 1]: the errors of all iterations add up to less than half a level of 8 bits
 MAX_ITERATIONS = 1000  # some dozen are usual
 MIN_COHERENCE = 1e-6  # at which there is no diffusion along lines, whatever the threshold
 
@@ -40,6 +39,7 @@ class Coherence(CoarseToFine):
     """Diffusion along lines: joins lines and stripes across thin and medium masks."""
 
     max_depth: ClassVar[float] = 16.0
+    tolerance: ClassVar[float] = 1e-4  # of colours in [0, 1]: all errors add up to less than half a level of 8 bits
 
     alpha: float = setting(
         0.001, "Diffusivity across structures, relative to that along them; 1 is `harmonic`.", low=0.0001, high=1
@@ -75,7 +75,7 @@ class Coherence(CoarseToFine):
         """The steady state of diffusion along the directions of tensor (H, W, 3)."""
         result, values = guess.copy(), guess[mask].astype(np.float64)
         system = equations(guess, mask, self._diffusivity(tensor[mask]))
-        for share in solve(system, values, TOLERANCE, MAX_ITERATIONS):
+        for share in solve(system, values, self.tolerance, MAX_ITERATIONS):
             report_progress(share)
         result[mask] = values
         return result

@@ -8,10 +8,11 @@ Space-Time Completion of Video, section 3.2).
 
 import numpy as np
 
-from vidinpaint.inpainters.exemplar.voting import DECAY, Votes, relax
+from vidinpaint.inpainters.exemplar.voting import Votes, relax
 from vidinpaint.inpainters.video.space_time_matching import SpaceTimeSearch
 from vidinpaint.numerics.kernels import allocating_kernel, run_in_ranges
 
+DECAY = 0.8  # factor of the weight of a vote per pixel of depth of the centre of the patch
 MIN_WEIGHT = 1e-300  # of a match: smaller numbers would underflow to zero
 
 

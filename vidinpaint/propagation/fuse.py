@@ -12,10 +12,17 @@ from vidinpaint.propagation.trace import Candidates
 
 def candidate_weights(candidates: Candidates) -> np.ndarray:
     """float32 (N, 2): 1 / v^2, zero where nothing was found."""
-    uncertainty = (
-        np.float32(0.3) + np.float32(0.1) * candidates.hops.astype(np.float32) + np.float32(0.3) * candidates.error
-    )
-    return np.where(candidates.frame >= 0, 1 / uncertainty**2, 0).astype(np.float32)
+    weights = np.empty_like(candidates.error)
+    run_in_ranges(_weigh, len(weights), candidates.frame, candidates.hops, candidates.error, weights)
+    return weights
+
+
+@kernel
+def _weigh(start, stop, frame, hops, error, weights):  # type: ignore[no-untyped-def]
+    for k in range(np.uint64(start), np.uint64(stop)):
+        for side in range(2):
+            uncertainty = np.float32(0.3 + 0.1 * hops[k, side] + 0.3 * error[k, side])
+            weights[k, side] = np.float32(frame[k, side] >= 0) / (uncertainty * uncertainty)
 
 
 def fuse(candidates: Candidates, weights: np.ndarray) -> np.ndarray:

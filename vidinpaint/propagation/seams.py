@@ -14,8 +14,9 @@ from typing import NamedTuple
 
 import numpy as np
 
-from vidinpaint.numerics.kernels import inner, kernel, run_in_ranges
+from vidinpaint.numerics.kernels import inner, kernel
 from vidinpaint.numerics.mask_pixels import MaskPixels
+from vidinpaint.numerics.threads import shared_out
 from vidinpaint.numerics.warping import all_known, sample_colour
 from vidinpaint.propagation.fuse import has_any, has_both
 from vidinpaint.propagation.trace import Candidates
@@ -43,7 +44,7 @@ class _Sources(NamedTuple):
 
 
 class _Equations(NamedTuple):
-    """For each mask pixel:  u(pixel) = inverse * (right + sum of tie * u over the neighbours).
+    """For each mask pixel of a frame:  u(pixel) = inverse * (right + sum of tie * u over the neighbours).
 
     right      float32 (N, 3): all that is known: lambda c, minus the guidance, plus the colours of known neighbours
     inverse    float32 (N,): of lambda plus the ties to all neighbours
@@ -55,6 +56,11 @@ class _Equations(NamedTuple):
     inverse: np.ndarray
     neighbour: np.ndarray
     tie: np.ndarray
+
+    @classmethod
+    def empty(cls, count: int) -> "_Equations":
+        right, inverse, tie = (np.empty(shape, np.float32) for shape in ((count, 3), count, (count, 4)))
+        return cls(right, inverse, np.empty((count, 4), np.uint32), tie)
 
 
 def close_seams(
@@ -75,14 +81,23 @@ def close_seams(
     float32 (N, 3), difference float32 (N,): colour difference of the two directions.
     beside_object: whether the masks hide an object, of which bits may lie around them. Default: False
     """
-    arrays = mask_pixels.arrays
-    screening = _screening(weights, difference, AGREED_BESIDE_OBJECT if beside_object else AGREED)
-    alone = np.arange(len(target), dtype=np.uint32)[:, None].repeat(4, 1)
-    equations = _Equations(target * screening[:, None], screening.copy(), alone, np.zeros(alone.shape, np.float32))
-    sources = _Sources(pixels, unknown, candidates.frame, candidates.position, candidates.colour, weights)
-    scratch = np.empty((len(index), 2, 3), np.float32)
-    run_in_ranges(_guide, len(index), arrays, index, sources, target, scratch, equations)
-    run_in_ranges(_solve, len(index), pixels, arrays, has_any(weights), target.copy(), equations, _omega(screening))
+    most = AGREED_BESIDE_OBJECT if beside_object else AGREED
+
+    def close(t: int) -> None:
+        """Frame by frame, so that the equations stay in the processor's own memory."""
+        own = slice(*mask_pixels.offsets[t : t + 2].tolist())
+        found = np.flatnonzero(has_any(weights[own])).astype(np.uint32)
+        if not len(found):
+            return
+        places = found, mask_pixels.y[own], mask_pixels.x[own]
+        given = (each[own] for each in (candidates.frame, candidates.position, candidates.colour, weights))
+        colour, screening = target[own].copy(), _screening(weights[own], difference[own], most)
+        equations, room = _Equations.empty(len(colour)), np.empty((2, 3), np.float32)
+        _hold(found, colour, screening, equations)
+        _guide(t, places, index[t], own.start, _Sources(pixels, unknown, *given), colour, room, equations)
+        _solve(pixels[t], places, colour, equations, _omega(screening))
+
+    shared_out(close, np.flatnonzero(np.diff(mask_pixels.offsets)).tolist())
 
 
 def _screening(weights: np.ndarray, difference: np.ndarray, most: float) -> np.ndarray:
@@ -124,97 +139,100 @@ def _source_step(sources, k, side, dx, dy, step):  # type: ignore[no-untyped-def
 
 
 @kernel
-def _guide(start, stop, mask_pixels, index, sources, target, scratch, equations):  # type: ignore[no-untyped-def]
-    """Complete the equations; what two mask pixels have between them is found once, from the first of them."""
-    offsets, ys, xs = mask_pixels
-    pixels, unknown, frame, _, colour, weight = sources
-    right, inverse, neighbour, ties = equations
-    _, H, W = index.shape
-    for t in range(start, stop):
-        guidance, step = scratch[t]
-        for k in range(offsets[t], offsets[t + 1]):
-            if weight[k, 0] <= 0 and weight[k, 1] <= 0:
-                continue
-            for direction in range(4):
-                y, x = _neighbour(direction, ys[k], xs[k])
-                if not (0 <= y < H and 0 <= x < W):
-                    continue
-                j = index[t, y, x]
-                if j < 0 and unknown[t, y, x]:
-                    continue
-                if j >= 0 and (direction >= 2 or (weight[j, 0] <= 0 and weight[j, 1] <= 0)):
-                    continue
-                total = np.float32(0)
-                for c in range(3):
-                    guidance[c] = 0
-                for side in range(2):
-                    own = weight[k, side]
-                    if j >= 0 and own > 0 and weight[j, side] > 0 and frame[k, side] == frame[j, side]:
-                        w = min(own, weight[j, side])
-                        for c in range(3):
-                            guidance[c] += w * (colour[j, side, c] - colour[k, side, c])
-                        total += w
-                        continue
-                    for entry, sign in ((k, 1), (np.int64(j), -1)):  # from the pixel to its neighbour, and back
-                        if entry < 0 or weight[entry, side] <= 0:
-                            continue
-                        dx, dy = sign * (x - xs[k]), sign * (y - ys[k])
-                        if _source_step(sources, entry, side, dx, dy, step):
-                            w = weight[entry, side]
-                            for c in range(3):
-                                guidance[c] += np.float32(sign) * w * step[c]
-                            total += w
-                if total <= 0:
-                    continue
-                root = EDGE / (EDGE + max(abs(guidance[0]), abs(guidance[1]), abs(guidance[2])) / total)
-                tie = root * root
-                inverse[k] += tie + tie * FLOOR_PER_TIE
-                for c in range(3):
-                    guidance[c] /= total
-                    right[k, c] += tie * (FLOOR_PER_TIE * target[k, c] - guidance[c])
-                if j < 0:
-                    for c in range(3):
-                        right[k, c] += tie * pixels[t, y, x, c]
-                    continue
-                inverse[j] += tie + tie * FLOOR_PER_TIE
-                neighbour[k, direction], neighbour[j, direction + 2] = j, k
-                ties[k, direction] = ties[j, direction + 2] = tie
-                for c in range(3):
-                    right[j, c] += tie * (FLOOR_PER_TIE * target[j, c] + guidance[c])
-        for k in range(offsets[t], offsets[t + 1]):
-            inverse[k] = np.float32(1) / inverse[k]
+def _hold(found, target, screening, equations):  # type: ignore[no-untyped-def]
+    """Begin the equations of the entries that were found: each is held to its colour, and tied to nothing."""
+    right, inverse, neighbour, tie = equations
+    for k in found:
+        inverse[k] = screening[k]
+        for c in range(3):
+            right[k, c] = screening[k] * target[k, c]
+        for direction in range(4):
+            neighbour[k, direction], tie[k, direction] = k, 0
 
 
 @kernel
-def _solve(start, stop, pixels, mask_pixels, found, colour, equations, best_omega):  # type: ignore[no-untyped-def]
-    """Relax colour (N, 3) frame by frame, until the largest change is small, and write it into the pixels."""
-    offsets, ys, xs = mask_pixels
-    right, inverse, neighbour, tie = equations
-    for t in range(start, stop):
-        first, last = np.uint64(offsets[t]), np.uint64(offsets[t + 1])  # unsigned: no test for negative indices
-        for sweep in range(SWEEPS):
-            largest = np.float32(0)
-            fading = np.float32(1 - (sweep / SWEEPS) ** 4)  # over-relaxation to the end would leave ripples
-            for k in range(first, last):
-                if not found[k]:
+def _guide(t, places, index, first, sources, target, room, equations):  # type: ignore[no-untyped-def]
+    """Complete those of frame t, whose entries `index` counts from `first`; each tie is found once, for both pixels."""
+    found, ys, xs = places
+    pixels, unknown, frame, _, colour, weight = sources
+    right, inverse, neighbour, ties = equations
+    (H, W), (guidance, step) = index.shape, room
+    for k in found:
+        for direction in range(4):
+            y, x = _neighbour(direction, ys[k], xs[k])
+            if not (0 <= y < H and 0 <= x < W):
+                continue
+            j = index[y, x] - first
+            if j < 0 and unknown[t, y, x]:
+                continue
+            if j >= 0 and (direction >= 2 or (weight[j, 0] <= 0 and weight[j, 1] <= 0)):
+                continue
+            total = np.float32(0)
+            for c in range(3):
+                guidance[c] = 0
+            for side in range(2):
+                own = weight[k, side]
+                if j >= 0 and own > 0 and weight[j, side] > 0 and frame[k, side] == frame[j, side]:
+                    w = min(own, weight[j, side])
+                    for c in range(3):
+                        guidance[c] += w * (colour[j, side, c] - colour[k, side, c])
+                    total += w
                     continue
-                red, green, blue = right[k, 0], right[k, 1], right[k, 2]
-                for direction in (0, 1, 3, 2):  # the left one has just been written, and is waited for last
-                    j, strength = neighbour[k, direction], tie[k, direction]
-                    red += strength * colour[j, 0]
-                    green += strength * colour[j, 1]
-                    blue += strength * colour[j, 2]
-                omega = np.float32(1) + fading * (best_omega[k] - np.float32(1))
-                red = omega * (red * inverse[k] - colour[k, 0])
-                green = omega * (green * inverse[k] - colour[k, 1])
-                blue = omega * (blue * inverse[k] - colour[k, 2])
-                colour[k, 0] += red
-                colour[k, 1] += green
-                colour[k, 2] += blue
-                largest = max(largest, max(abs(red), abs(green), abs(blue)))
-            if largest < MAX_LAST_CHANGE:
-                break
-        for k in range(first, last):
-            if found[k]:
+                for entry, sign in ((np.int64(k), 1), (np.int64(j), -1)):  # from the pixel to its neighbour, and back
+                    if entry < 0 or weight[entry, side] <= 0:
+                        continue
+                    dx, dy = sign * (x - xs[k]), sign * (y - ys[k])
+                    if _source_step(sources, entry, side, dx, dy, step):
+                        w = weight[entry, side]
+                        for c in range(3):
+                            guidance[c] += np.float32(sign) * w * step[c]
+                        total += w
+            if total <= 0:
+                continue
+            root = EDGE / (EDGE + max(abs(guidance[0]), abs(guidance[1]), abs(guidance[2])) / total)
+            tie = root * root
+            inverse[k] += tie + tie * FLOOR_PER_TIE
+            for c in range(3):
+                guidance[c] /= total
+                right[k, c] += tie * (FLOOR_PER_TIE * target[k, c] - guidance[c])
+            if j < 0:
                 for c in range(3):
-                    pixels[t, ys[k], xs[k], c] = min(max(colour[k, c], np.float32(0)), np.float32(1))
+                    right[k, c] += tie * pixels[t, y, x, c]
+                continue
+            inverse[j] += tie + tie * FLOOR_PER_TIE
+            neighbour[k, direction], neighbour[j, direction + 2] = j, k
+            ties[k, direction] = ties[j, direction + 2] = tie
+            for c in range(3):
+                right[j, c] += tie * (FLOOR_PER_TIE * target[j, c] + guidance[c])
+    for k in found:
+        inverse[k] = np.float32(1) / inverse[k]
+
+
+@kernel
+def _solve(picture, places, colour, equations, best_omega):  # type: ignore[no-untyped-def]
+    """Relax colour (N, 3) until the largest change is small, and write it into the picture."""
+    found, ys, xs = places
+    right, inverse, neighbour, tie = equations
+    for sweep in range(SWEEPS):
+        largest = np.float32(0)
+        fading = np.float32(1 - (sweep / SWEEPS) ** 4)  # over-relaxation to the end would leave ripples
+        for k in found:
+            red, green, blue = right[k, 0], right[k, 1], right[k, 2]
+            for direction in (0, 1, 3, 2):  # the left one has just been written, and is waited for last
+                j, strength = neighbour[k, direction], tie[k, direction]
+                red += strength * colour[j, 0]
+                green += strength * colour[j, 1]
+                blue += strength * colour[j, 2]
+            omega = np.float32(1) + fading * (best_omega[k] - np.float32(1))
+            red = omega * (red * inverse[k] - colour[k, 0])
+            green = omega * (green * inverse[k] - colour[k, 1])
+            blue = omega * (blue * inverse[k] - colour[k, 2])
+            colour[k, 0] += red
+            colour[k, 1] += green
+            colour[k, 2] += blue
+            largest = max(largest, max(abs(red), abs(green), abs(blue)))
+        if largest < MAX_LAST_CHANGE:
+            break
+    for k in found:
+        for c in range(3):
+            picture[ys[k], xs[k], c] = min(max(colour[k, c], np.float32(0)), np.float32(1))

@@ -15,11 +15,8 @@ from vidinpaint.core.settings import setting
 from vidinpaint.core.window import Box, Plan, Window
 from vidinpaint.flow.dis import Dis
 from vidinpaint.inpainters.interface import VideoInpainter, inpaint_frames
-from vidinpaint.masks.fit import MaskFit
-from vidinpaint.masks.masks import Masks
 from vidinpaint.numerics.laplace import smooth_interpolation
 from vidinpaint.numerics.threads import copied
-from vidinpaint.propagation.motion_choice import follows_object
 from vidinpaint.propagation.synthesise import InpaintImage, synthesise_remaining
 from vidinpaint.propagation.thin_parts import come_and_go
 from vidinpaint.reference_frames.alignment import ShotFrame
@@ -36,10 +33,6 @@ from vidinpaint.video.pixels.colour import rgb_from_planes
 MIN_UNFILLED, MIN_UNFILLED_THIN = 0.04, 0.15
 """Share of the inpainted pixels, and the same of letters and other thin masks, below which reference frames are not
 worth their cost."""
-HARDLY_FOUND = 0.9
-"""Unfilled share from which on a window knows no more than the reference frames, which take patches from whole
-frames. Below it, what they synthesise would not meet what the window has propagated, and the seam would become fog."""
-MIN_EXTENDED = 1.01  # times the pixels of the masks
 PATCHES, MOVING_PATCHES, SMOOTH = "patchmatch", "video_patchmatch", "harmonic"
 MAX_MOVING = 1_000_000  # pixels of all frames of a crop whose motion is synthesised; a core takes two minutes
 
@@ -71,8 +64,6 @@ class Inpaint(UsesInpainters):
         self,
         clip: Clip,
         mask: np.ndarray,
-        masks: Masks,
-        mask_fit: MaskFit,
         crop: Box,
         plan: Plan,
         window: Window,
@@ -94,9 +85,8 @@ class Inpaint(UsesInpainters):
         many = np.count_nonzero(unknown) > (MIN_UNFILLED_THIN if is_thin else MIN_UNFILLED) * inpainted
         owned = clip.cut(window.start, window.stop)
         synthesise = image_synthesis(self.method, self.options, self.detail, self.curation)
-        uncovers = mask_fit.follows or follows_object(mask) or np.count_nonzero(unknown) < HARDLY_FOUND * inpainted
         references = reference_frames if many else None
-        if many and _has_shot_alone(window, plan) and (uncovers or _is_extended(mask, masks, window)):
+        if many and _has_shot_alone(window, plan):
             references, synthesise = reference_frames.only_plates(), reference_frames.synthesise
         key_frames = _KeyFrames(owned, mask[window.owned], crop, references, synthesise)
         is_smooth = self.remainder_method == SMOOTH and SMOOTH not in self.options  # then all frames are done at once
@@ -170,12 +160,6 @@ def _has_shot_alone(window: Window, plan: Plan) -> bool:
     """Whether a window has read its whole shot, and no other one inpaints any of it, whose result has to agree."""
     inpainting = [other.index for other in plan.windows if other.shot == window.shot and other.crops]
     return inpainting == [window.index] and plan.shots[window.shot] == (window.read_start, window.read_stop)
-
-
-def _is_extended(mask: np.ndarray, masks: Masks, window: Window) -> bool:
-    """Whether the mask of a window, bool (T, H, W), holds shadows, which those of the clip do not."""
-    planned = sum(map(masks.share, range(window.read_start, window.read_stop))) * mask[0].size
-    return np.count_nonzero(mask) > MIN_EXTENDED * planned
 
 
 def _prevailing(source: np.ndarray) -> Source:

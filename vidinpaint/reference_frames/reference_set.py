@@ -15,6 +15,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.core.canvas import Source
+from vidinpaint.core.unused_memory import return_unused_memory
 from vidinpaint.core.window import Box
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import in_threads
@@ -115,25 +116,24 @@ class ReferenceSet:
     @cached_property
     def frames(self) -> tuple[ReferenceFrame, ...]:
         """All reference frames, completed."""
-        frames = self._judged([frame for frame in self._read() if not frame.mask.all()])
-        incomplete = tuple(ReferenceFrame.of(frame) for frame in frames)
-        references = self._without_gaps(self._completed("seen", incomplete, incomplete))
-        return tuple(replace(reference, frame=_half_precision(reference.frame)) for reference in references)
+        references = list(map(ReferenceFrame.of, self._judged([one for one in self._read() if not one.mask.all()])))
+        self._complete_all("seen", references, references)
+        self._close_gaps(references)
+        references = [replace(reference, frame=_half_precision(reference.frame)) for reference in references]
+        return_unused_memory()
+        return tuple(references)
 
-    def _completed(
-        self, name: str, references: Sequence[ReferenceFrame], sources: Sequence[ReferenceFrame]
-    ) -> list[ReferenceFrame]:
-        """The reference frames with what the sources show of them; name: see `Steps`."""
+    def _complete_all(self, name: str, references: list[ReferenceFrame], sources: Sequence[ReferenceFrame]) -> None:
+        """Give them what the sources show; within the list, so that they do not all exist twice. name: see `Steps`."""
 
         def shown(number: int) -> Filling:
             return _complete(references[number], sources, self._alignments).filling(references[number])
 
-        completed, numbers = list(references), [number for number, one in enumerate(references) if one.frame.mask.any()]
+        numbers = [number for number, one in enumerate(references) if one.frame.mask.any()]
         for number, filling in zip(numbers, self.steps(name, shown, numbers)):
-            completed[number] = references[number].filled(filling)
-        return completed
+            references[number] = references[number].filled(filling)
 
-    def _without_gaps(self, references: list[ReferenceFrame]) -> list[ReferenceFrame]:
+    def _close_gaps(self, references: list[ReferenceFrame]) -> None:
         """What none of them shows is synthesised in one of them, and carried to the others; until nothing is left."""
         undisturbed = np.array([self._undisturbed[reference.frame.index] for reference in references])
         for _ in references:
@@ -146,8 +146,7 @@ class ReferenceSet:
             if undisturbed.min() < 1:  # it is better at any cost than a copy of what passes by
                 synthesised = replace(synthesised, frame=replace(synthesised.frame, is_plate=True))
             references[largest] = synthesised
-            references = self._completed(f"from{largest}", references, (synthesised,))
-        return references
+            self._complete_all(f"from{largest}", references, (synthesised,))
 
     def _judged(self, frames: Sequence[ShotFrame]) -> list[ShotFrame]:
         """The frames without what passes by where others need the background; see `undisturbed`."""

@@ -62,12 +62,19 @@ def _positions(homography: np.ndarray, box: Box, flow: np.ndarray) -> tuple[np.n
 
 
 def _sample(source: ShotFrame, provenance: np.ndarray, x: np.ndarray, y: np.ndarray) -> WarpedSource:
-    pixels = cv2.remap(source.pixels.astype(np.float32), x, y, cv2.INTER_CUBIC, borderMode=cv2.BORDER_REPLICATE)
-    unknown = cv2.remap(
-        source.mask.astype(np.float32), x, y, cv2.INTER_LINEAR, borderMode=cv2.BORDER_CONSTANT, borderValue=1
-    )
-    sampled = cv2.remap(provenance, x, y, cv2.INTER_NEAREST, borderMode=cv2.BORDER_REPLICATE)
+    rows, columns = _reached(y, provenance.shape[0]), _reached(x, provenance.shape[1])
+    colours, mask = (each[rows, columns].astype(np.float32) for each in (source.pixels, source.mask))
+    x, y = x - columns.start, y - rows.start
+    pixels = cv2.remap(colours, x, y, cv2.INTER_CUBIC, borderMode=cv2.BORDER_REPLICATE)
+    unknown = cv2.remap(mask, x, y, cv2.INTER_LINEAR, borderMode=cv2.BORDER_CONSTANT, borderValue=1)
+    sampled = cv2.remap(provenance[rows, columns], x, y, cv2.INTER_NEAREST, borderMode=cv2.BORDER_REPLICATE)
     return WarpedSource(np.clip(pixels, 0, 1), unknown < 0.01, sampled)
+
+
+def _reached(positions: np.ndarray, size: int) -> slice:
+    """The rows or columns that cubic interpolation reads at these positions; at least one."""
+    first, last = np.clip([np.nanmin(positions) - 2, np.nanmax(positions) + 3], 0, size - 1)
+    return slice(int(first), int(last) + 1)
 
 
 def _parallax(target: np.ndarray, unknown: np.ndarray, warped: WarpedSource) -> np.ndarray:

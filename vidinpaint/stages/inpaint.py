@@ -76,11 +76,11 @@ class Inpaint(UsesInpainters):
         inpainter = build_inpainter(self.method, self.options)
         if isinstance(inpainter, VideoInpainter):
             return propagated.synthesised(inpaint_frames(inpainter, propagated.pixels, propagated.unfilled))
-        pixels, unknown = copied(propagated.pixels), propagated.unfilled
-        mismatch, strain = (None if each is None else each.copy() for each in (propagated.mismatch, propagated.strain))
-        is_thin = mismatch is not None and not np.isnan(mismatch[unknown]).any()
+        unknown = propagated.unfilled
+        is_thin = propagated.mismatch is not None and not np.isnan(propagated.mismatch[unknown]).any()
         if is_thin and come_and_go(mask[:, *crop.slices]):
-            return replace(propagated.synthesised(smooth_interpolation(pixels, unknown)), mismatch=mismatch)
+            smooth = smooth_interpolation(propagated.pixels, unknown)
+            return replace(propagated.synthesised(smooth), mismatch=propagated.mismatch)
         inpainted = np.count_nonzero(propagated.inpainted)
         many = np.count_nonzero(unknown) > (MIN_UNFILLED_THIN if is_thin else MIN_UNFILLED) * inpainted
         owned = clip.cut(window.start, window.stop)
@@ -91,9 +91,12 @@ class Inpaint(UsesInpainters):
         key_frames = _KeyFrames(owned, mask[window.owned], crop, references, synthesise)
         is_smooth = self.remainder_method == SMOOTH and SMOOTH not in self.options  # then all frames are done at once
         remainder = None if is_smooth else image_synthesis(self.remainder_method, self.options, 1.0)
+        preference = key_frames.preference()  # completes the reference frames, before the copies take memory, too
+        pixels = copied(propagated.pixels)
+        mismatch, strain = (None if each is None else each.copy() for each in (propagated.mismatch, propagated.strain))
         origin = synthesise_remaining(
-            pixels, unknown, flow.cut(window.owned), key_frames, remainder, mismatch, propagated.doubted,
-            key_frames.preference(), strain,
+            pixels, unknown, flow.cut(window.owned), key_frames, remainder, mismatch, propagated.doubted, preference,
+            strain,
         )  # fmt: skip
         source = propagated.source_with(Source.SYNTHESISED, propagated.unfilled)
         for key, key_source in key_frames.sources.items():

@@ -12,11 +12,13 @@ from vidinpaint.checking.record import WindowCheck
 from vidinpaint.core.canvas import Canvas
 from vidinpaint.core.graph import CHECKED, FINISHED, MASK, PLAN, Graph, Phase
 from vidinpaint.core.progress import Progress
+from vidinpaint.core.unused_memory import return_unused_memory
 from vidinpaint.core.window import Plan, Window
 from vidinpaint.execution.runners.debug_images import write_debug_images
 from vidinpaint.execution.runners.retries import Crops, best_attempt, needed_by_retry
 from vidinpaint.execution.runners.stage_watch import StageWatch, WindowFacts
 
+LARGE = 10_000_000  # pixels of a window's crops from which on memory is returned after each stage, which costs time
 PassOn = Callable[[dict[str, Any]], None]
 """Called with the values of a computed window that the write phase reads."""
 Inspect = Callable[[Window, Mapping[str, Any], Sequence[Canvas], WindowCheck | None], None]
@@ -146,7 +148,8 @@ class WindowRun:
         start: str = "",
         needed: Collection[str] = (),
     ) -> dict[str, Any]:
-        watched = self.watch.window(values["window"])
+        window: Window = values["window"]
+        watched, is_large = self.watch.window(window), len(window) * sum(crop.area for crop in window.crops) > LARGE
 
         @contextmanager
         def watch(name: str) -> Iterator[None]:
@@ -154,5 +157,7 @@ class WindowRun:
                 self.progress.stage(name)
             with watched(name):
                 yield
+            if is_large or phase == "write":
+                return_unused_memory()
 
         return (graph or self.graph).run(phase, values, watch, self.debug is not None, start, needed)

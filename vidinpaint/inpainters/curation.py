@@ -25,6 +25,7 @@ CHANNELS = 10
 MARGIN = 24  # pixels around the mask that the network sees
 MAX_DEPTH = 56  # pixels; it has seen no deeper masks
 KEPT_DETAIL = 0.6  # of the finest detail that it would take away: its measures reward blur
+SPECK = 25  # pixels; smaller marks on a plain surface would each take up the change as a blotch
 PLAIN = 0.005  # contrast of a surface on which half of its change is made
 
 
@@ -53,7 +54,8 @@ def _limited(change: np.ndarray, patches: np.ndarray) -> np.ndarray:
     """
     change = change - KEPT_DETAIL * _finer_than(change, 1.0)
     contrast = np.square(cv2.GaussianBlur(channel_max(np.abs(_finer_than(patches, 1.5))), (0, 0), 2.0))
-    return np.asarray(change * per_channel(contrast / (contrast + PLAIN**2)))
+    share = contrast / (contrast + PLAIN**2)
+    return np.asarray(change * per_channel(np.minimum(share, cv2.blur(share, (SPECK, SPECK)))))
 
 
 def _finer_than(picture: np.ndarray, sigma: float) -> np.ndarray:

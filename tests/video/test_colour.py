@@ -215,3 +215,10 @@ def test_chroma_of_a_frame_that_is_all_mask_is_left_alone():
     box = Box(0, 0, 80, 64)
     everything = np.ones((1, 64, 80), bool)
     np.testing.assert_array_equal(rgb_from_planes(clip, box, everything), rgb_from_planes(clip, box))
+
+
+@pytest.mark.parametrize("name", ["yuv420p", "yuv410p"])
+def test_a_large_frame_has_no_seams_between_its_stripes(name):
+    clip, narrow = clip_of(name, (700, 501)), Box(100, 0, 40, 700)
+    whole = rgb_from_planes(clip, Box(0, 0, 501, 700))
+    assert np.allclose(whole[:, *narrow.slices], rgb_from_planes(clip, narrow), atol=1e-6)

@@ -27,6 +27,9 @@ AROUND, FINE_STRIDE = 20, 5  # pixels around the masks that are matched at full 
 SMALL = 20_000
 """Pixels of a box up to which the full size gets dense patches and variational refinement like any level. That helps
 across strokes and small masks; around larger ones it took more time than sparse patches alone, and gained nothing."""
+LARGE, FEW_ROUNDS = 110_000, 3
+"""Pixels of a level beyond which patches are as sparse, and its rounds at most. Coarse levels need all of them: that is
+where fast motion is found. At half of 854 x 480, sparse patches smeared a far car."""
 BLUR = 0.6  # pixels: sigma before each halving; what it leaves of finer texture would seem to move otherwise
 
 
@@ -42,8 +45,14 @@ class MaskedDis(FlowMethod):
     """Dense inverse search that leaves out the masked pixels: no weights needed, the default."""
 
     finest: int = setting(1, "Halvings of the frame for the finest estimate.", low=0, high=4)
-    stride: int = setting(3, "Distance between the patches that are matched.", low=1, high=PATCH - 1, unit="pixels")
-    rounds: int = setting(5, "Rounds of variational refinement on each level.", low=0, high=50)
+    stride: int = setting(
+        3,
+        "Distance between the patches that are matched; 5 or more on large levels.",
+        low=1,
+        high=PATCH - 1,
+        unit="pixels",
+    )
+    rounds: int = setting(5, "Rounds of variational refinement on each level; 3 at most on large ones.", low=0, high=50)
     full_size: int = setting(
         200_000,
         "Largest ring around the masks that is matched at full size too, if `finest` is 1.",
@@ -58,7 +67,7 @@ class MaskedDis(FlowMethod):
 
     def for_thin_masks(self) -> "MaskedDis":
         """See `FlowMethod`."""
-        return replace(self, stride=max(self.stride, 5), rounds=min(self.rounds, 3), full_size=0)
+        return replace(self, stride=max(self.stride, FINE_STRIDE), rounds=min(self.rounds, FEW_ROUNDS), full_size=0)
 
     def estimate(self, frames: np.ndarray, wanted: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
         """See `FlowMethod`."""
@@ -130,6 +139,8 @@ class MaskedDis(FlowMethod):
 
 def _improved(levels: Sequence[_Level], flows: list[np.ndarray], stride: int, rounds: int) -> list[np.ndarray]:
     """Flow forward and backward between one level of two frames, from guesses of it."""
+    if levels[0].grey.size > LARGE:
+        stride, rounds = max(stride, FINE_STRIDE), min(rounds, FEW_ROUNDS)
     pictures, everywhere = [runs_of(*level) for level in levels], np.ones(levels[0].grey.shape, bool)
     found = [searched(pictures[way], pictures[1 - way], flow, stride, everywhere) for way, flow in enumerate(flows)]
     flows = [push_pull(flow + change, known) if known.any() else flow for flow, (change, known) in zip(flows, found)]

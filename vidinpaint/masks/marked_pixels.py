@@ -10,6 +10,8 @@ work as well as black and white. Pictures that could be read in two ways, or are
     areas between 32 and 127        half-transparent strokes, labels; but not where they are the background
 """
 
+from functools import reduce
+
 import cv2
 import numpy as np
 
@@ -43,11 +45,12 @@ def marked_pixels(samples: np.ndarray, name: str) -> np.ndarray:
     elif opacity is not None and opacity.max() < BLACK:
         return np.zeros(samples.shape[:2], bool)
     else:
-        values, what = colours.max(2), "values"
+        values, what = reduce(np.maximum, cv2.split(colours)), "values"
         _check_contrast(colours, values, name)
     between = _between(values)
-    _check_levels(values, between, name)
-    _check_faint_areas(values, between, what, name)
+    if between.any():
+        _check_levels(values, between, name)
+        _check_faint_areas(values, between, what, name)
     return np.asarray(values > THRESHOLD)
 
 
@@ -79,7 +82,7 @@ def _check_contrast(colours: np.ndarray, values: np.ndarray, name: str) -> None:
 def _between(values: np.ndarray) -> np.ndarray:
     """bool (H, W): the pixels between black and white, without those of smooth edges; none where they are few."""
     between = (values > BLACK) & (values < WHITE)
-    if between.mean() < MIN_SHARE:
+    if np.count_nonzero(between) < MIN_SHARE * between.size:
         return np.zeros_like(between)
     if between.mean() < EVERYWHERE:
         marked = (values > THRESHOLD).view(np.uint8)

@@ -72,6 +72,8 @@ class Masks:
 
     def as_drawn(self) -> "Masks":
         """These masks, with those that move as they were before `grow`."""
+        if not self.grown:
+            return self  # whose extents need not be measured again
         return Masks([replace(interval, grow=0) for interval in self._intervals], self._notes, self._files)
 
     def replaced(self, start: int, stop: int, others: "Masks") -> "Masks":

@@ -18,7 +18,7 @@ from vidinpaint.core.window import Box
 from vidinpaint.numerics.channels import channel_mean
 from vidinpaint.numerics.kernels import kernel
 from vidinpaint.numerics.median import median
-from vidinpaint.numerics.morphology import bounding_box, dilate, distance_outside
+from vidinpaint.numerics.morphology import bounding_box, dilate
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.numerics.warping import bilinear_vector, on_grid, sample_colour
 
@@ -79,7 +79,8 @@ def _correction(
     y, x = np.divmod(np.flatnonzero(mask & (size > least)), box.width)
     if len(y) < enough:
         return None
-    share = (1 - least / size[y, x]) * np.minimum(distance_outside(inpainted[box.slices])[y, x] / FADE, 1)
+    depth = cv2.distanceTransform(inpainted[box.slices].astype(np.uint8), cv2.DIST_L2, 3)
+    share = (1 - least / size[y, x]) * np.minimum(depth[y, x] / FADE, 1)
     where = y + box.y, x + box.x
     return _Correction(where, np.clip(pixels[t][where] + share[:, None] * change[y, x], 0, 1), least)
 

@@ -111,12 +111,15 @@ def _find_means(values, known, guide, places, weights, unlike, means):  # type: 
         least = np.float32(np.inf)
         for y in range(side):
             for x in range(side):
+                unlike[y, x] = np.inf
+                if not known[top + y, left + x]:
+                    continue
                 total = np.float32(0)
                 for hint in range(len(guide)):
                     step = guide[hint, top + y, left + x] - guide[hint, places[place, 0], places[place, 1]]
                     if not np.isnan(step):
                         total += step * step
-                unlike[y, x] = total / np.float32(2 * _DIFFERENCE**2) if known[top + y, left + x] else np.inf
+                unlike[y, x] = total / np.float32(2 * _DIFFERENCE**2)
                 least = min(least, unlike[y, x])
         if least == np.inf:
             continue

@@ -5,7 +5,7 @@ and, for full range, of JFIF. Chroma is sited left and, in 4:2:0, between two ro
 4:2:0 also between two columns (JFIF). FFmpeg's own location tag cannot be read through PyAV.
 """
 
-from functools import lru_cache
+from functools import lru_cache, partial
 
 import cv2
 import numpy as np
@@ -24,6 +24,7 @@ _LUMA: dict[Matrix, tuple[float, float]] = {  # luma weights of red and blue
 }
 _SAMPLES_PER_SIDE = 5  # at least this many samples squared are averaged for one pixel of a downscaled frame
 _CLEANED = 8  # chroma samples around a mask that `clean_chroma` looks at, at most
+_STRIPE = 130_000  # pixels that are converted at once: they stay in the processor's own memory
 _MARGIN = 2  # chroma samples around a crop that its pixels depend on, also after two passes of a factor of two
 
 
@@ -34,14 +35,18 @@ def rgb_from_planes(clip: Clip, box: Box, masks: np.ndarray | None = None) -> np
            (`clean_chroma`). Masks outside the crop are not seen, so the crop should have a margin. Default: chroma as
            it is
     """
-    result = np.empty((len(clip), box.height, box.width, 3), np.float32)
+    result, rows = np.empty((len(clip), box.height, box.width, 3), np.float32), 1 + _STRIPE // box.width
 
     def convert(t: int) -> None:
         planes = tuple(plane[t] for plane in clip.planes)
         if masks is not None and masks[t].any() and (clip.format.chroma_x or clip.format.chroma_y):
             planes = _without_leaks(planes, clip.format, box, masks[t])
-        codes = _codes(planes, clip.format, clip.colour, box)
-        np.clip(_to_rgb(codes, clip.format, clip.colour), 0, 1, out=result[t])
+        in_threads(partial(convert_stripe, planes, result[t]), range(0, box.height, rows))
+
+    def convert_stripe(planes: tuple[np.ndarray, ...], picture: np.ndarray, top: int) -> None:
+        stripe = picture[top : top + rows]
+        codes = _codes(planes, clip.format, clip.colour, Box(box.x, box.y + top, box.width, len(stripe)))
+        np.clip(_to_rgb(codes, clip.format, clip.colour), 0, 1, out=stripe)
 
     in_threads(convert, range(len(clip)))
     return result

@@ -2,7 +2,6 @@
 
 from dataclasses import replace
 from fractions import Fraction
-from types import SimpleNamespace
 
 import numpy as np
 import pytest
@@ -17,7 +16,6 @@ from vidinpaint.inpainters.interface import inpaint_array
 from vidinpaint.inpainters.pde.coherence import Coherence
 from vidinpaint.inpainters.pde.harmonic import Harmonic
 from vidinpaint.inpainters.pde.telea import Telea
-from vidinpaint.masks.fit import MaskFit
 from vidinpaint.reference_frames.alignment import ShotFrame
 from vidinpaint.reference_frames.reference_set import ReferenceSet
 from vidinpaint.stages.inpaint import Inpaint
@@ -36,14 +34,12 @@ def inpainted(
     columns: int,
     shot_frames: list[ShotFrame],
     thin: bool = False,
-    follows: bool = False,
     more: int = 0,
-    planned: float = 1.0,
 ) -> Canvas:
     """Four static frames with a mask 16 pixels wide, of which `columns` were propagated; the rest is inpainted.
 
-    thin: whether the mask counts as a thin one, such as letters. follows: whether it follows an object. more:
-    frames that another window inpaints in the same shot. planned: the share of the mask that is the clip's own.
+    thin: whether the mask counts as a thin one, such as letters.
+    more: frames that another window inpaints in the same shot.
     """
     source = np.where(MASK, np.uint8(Source.UNFILLED), np.uint8(Source.ORIGINAL))
     source[20:36, 24 : 24 + columns] = Source.PROPAGATED
@@ -64,13 +60,11 @@ def inpainted(
     window = Window(0, 0, 0, T, 0, T, (Box(0, 0, W, H),))
     others = (Window(1, 0, T, T + more, 0, T + more, window.crops),) if more else ()
     plan = Plan(np.arange(T + more), Fraction(1, 25), ((0, T + more),), (window, *others))
-    masks, fit, crop = np.repeat(MASK[None], T, 0), MaskFit(follows), Box(0, 0, W, H)
-    of_clip = SimpleNamespace(share=lambda frame: planned * MASK.mean())
-    return stage(clip, masks, of_clip, fit, crop, plan, window, canvas, static, references)
+    return stage(clip, np.repeat(MASK[None], T, 0), Box(0, 0, W, H), plan, window, canvas, static, references)
 
 
 def test_pixels_from_reference_frames_count_as_propagated() -> None:
-    result = inpainted(Inpaint(), 0, [ShotFrame.of(40, SCENE, np.zeros_like(MASK))])
+    result = inpainted(Inpaint(), 0, [ShotFrame.of(40, SCENE, np.zeros_like(MASK))], more=3)
     assert np.abs(result.pixels - SCENE)[:, MASK].max() < 0.02
     assert (result.source[:, MASK] == Source.PROPAGATED).all()
     assert (result.source[:, ~MASK] == Source.ORIGINAL).all()
@@ -81,6 +75,7 @@ def test_for_little_under_thin_masks_reference_frames_are_not_worth_their_cost()
     last = np.s_[:, 20:36, 38:40]
     assert (inpainted(Inpaint(), 14, frames, more=3).source[last] == Source.PROPAGATED).all()
     assert (inpainted(Inpaint(), 14, frames, thin=True, more=3).source[last] == Source.SYNTHESISED).all()
+    assert (inpainted(Inpaint(), 0, frames, thin=True).source[last] == Source.PROPAGATED).all()
     assert (inpainted(Inpaint(), 8, frames, thin=True, more=3).source[last] == Source.PROPAGATED).all()
 
 
@@ -93,18 +88,16 @@ def test_a_window_that_has_followed_its_whole_shot_needs_reference_frames_only_f
 def test_a_shadow_that_the_masks_of_the_window_cover_is_not_taken_from_reference_frames() -> None:
     in_shadow = np.where(MASK[..., None], np.float32(0.3) * SCENE, SCENE)
     frames = [ShotFrame.of(1, in_shadow, np.zeros_like(MASK))]
-    assert (inpainted(Inpaint(), 0, frames).source[:, MASK] == Source.PROPAGATED).all()
-    assert (inpainted(Inpaint(), 0, frames, follows=True, more=3).source[:, MASK] == Source.PROPAGATED).all()
-    assert (inpainted(Inpaint(), 0, frames, planned=0.5).source[:, MASK] == Source.SYNTHESISED).all()
+    assert (inpainted(Inpaint(), 0, frames, more=3).source[:, MASK] == Source.PROPAGATED).all()
     plate = replace(ShotFrame.of(-30, SCENE, np.zeros_like(MASK)), is_plate=True)
-    assert np.abs(inpainted(Inpaint(), 0, [*frames, plate], follows=True).pixels - SCENE).max() < 0.02
-    result = inpainted(Inpaint(), 0, frames, follows=True)
+    assert np.abs(inpainted(Inpaint(), 0, [*frames, plate]).pixels - SCENE).max() < 0.02
+    result = inpainted(Inpaint(), 0, frames)
     assert (result.source[:, MASK] == Source.SYNTHESISED).all()
     assert result.pixels[:, MASK].mean() > 0.8 * SCENE[MASK].mean()
 
 
 def test_pixels_synthesised_in_reference_frames_count_as_synthesised() -> None:
-    result = inpainted(Inpaint(method="harmonic"), 0, [ShotFrame.of(40, SCENE, MASK)])
+    result = inpainted(Inpaint(method="harmonic"), 0, [ShotFrame.of(40, SCENE, MASK)], more=3)
     expected = inpaint_array(Telea(), SCENE, MASK)
     assert np.abs(result.pixels - expected)[:, MASK].mean() < 0.01
     assert (result.source[:, MASK] == Source.SYNTHESISED).all()

@@ -33,6 +33,8 @@ from vidinpaint.video.pixels.colour import rgb_from_planes
 MIN_UNFILLED, MIN_UNFILLED_THIN = 0.04, 0.15
 """Share of the inpainted pixels, and the same of letters and other thin masks, below which reference frames are not
 worth their cost."""
+HARDLY_FOUND = 0.9
+"""Unfilled share of thin masks from which on a window that has its shot alone does better with reference frames."""
 PATCHES, MOVING_PATCHES, SMOOTH = "patchmatch", "video_patchmatch", "harmonic"
 MAX_MOVING = 1_000_000  # pixels of all frames of a crop whose motion is synthesised; a core takes two minutes
 
@@ -86,7 +88,8 @@ class Inpaint(UsesInpainters):
         owned = clip.cut(window.start, window.stop)
         synthesise = image_synthesis(self.method, self.options, self.detail, self.curation)
         references = reference_frames if many else None
-        if many and _has_shot_alone(window, plan):
+        is_resting_text = is_thin and np.count_nonzero(unknown) >= HARDLY_FOUND * inpainted
+        if many and _has_shot_alone(window, plan) and not is_resting_text:
             references, synthesise = reference_frames.only_plates(), reference_frames.synthesise
         key_frames = _KeyFrames(owned, mask[window.owned], crop, references, synthesise)
         is_smooth = self.remainder_method == SMOOTH and SMOOTH not in self.options  # then all frames are done at once

@@ -18,6 +18,7 @@ from vidinpaint.numerics.morphology import dilate, distance_outside
 
 SHORTEST = 7  # pixels of a segment
 NEAR = 8  # pixels between its end and the mask
+SAMPLES = 64  # places along it that tell where it enters the mask
 MIN_GAP, MAX_GAP = 20, 3.0  # pixels, fewer of which patches bridge better; and times the length of both segments
 ASIDE = 1.5  # pixels by which their ends may lie beside one line
 MIN_HIDDEN = 0.5  # share of a bridge that lies in the mask
@@ -47,7 +48,10 @@ class _Bridge(NamedTuple):
 
 
 def bridge_lines(image: np.ndarray, mask: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
-    """Copies of an image, float32 (H, W, 3) RGB in [0, 1], with these lines, and of its mask, bool (H, W), without."""
+    """A copy of the image with the lines drawn, and the part of the mask that is left, which may be empty.
+
+    image float32 (H, W, 3) RGB in [0, 1]; mask bool (H, W), True = inpaint. Thin masks stay as they are.
+    """
     image, mask = image.copy(), mask.copy()
     if distance_outside(mask).max() > THIN:
         smooth = push_pull(image, ~mask)
@@ -62,7 +66,7 @@ def _segments(image: np.ndarray, mask: np.ndarray) -> np.ndarray:
     grey = cv2.convertScaleAbs(cv2.cvtColor(image, cv2.COLOR_RGB2GRAY), alpha=255)
     found = cv2.createLineSegmentDetector(quant=ROUNDING).detect(grey)[0]
     ends = np.zeros((0, 2), np.complex64) if found is None else found.reshape(-1, 4).view(np.complex64)
-    places = np.linspace(ends[:, 0], ends[:, 1], 64, axis=1)
+    places = np.linspace(ends[:, 0], ends[:, 1], SAMPLES, axis=1)
     known = ~_at(mask, places)  # an edge fades into the mask
     ends = np.take_along_axis(places, np.stack([known.argmax(1), -1 - known[:, ::-1].argmax(1)], 1), 1)
     is_long = np.abs(ends[:, 1] - ends[:, 0]) >= SHORTEST

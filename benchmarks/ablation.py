@@ -64,7 +64,11 @@ STEPS: dict[str, dict[str, Step]] = {
             function="vidinpaint.inpainters.exemplar.patchmatch.bridge_lines", instead=lambda *given: given
         ),
         "edges that take up the errors of patches": Step(
-            function="vidinpaint.inpainters.exemplar.patchmatch.relax_up_to_edges", instead=relax
+            function="vidinpaint.inpainters.exemplar.patchmatch.relax_up_to_edges",
+            instead=lambda *given: relax(*given[:3]),
+        ),
+        "the handicap of plain and distant patches": Step(
+            function="vidinpaint.inpainters.exemplar.patchmatch.handicap", instead=lambda *_: None
         ),
         "periodic patterns": Step(("inpaint.patchmatch.repeats=false", "reference_frames.patchmatch.repeats=false")),
         "curation": Step(("inpaint.curation=false", "reference_frames.curation=false")),

@@ -45,3 +45,10 @@ def test_only_patches_are_curated() -> None:
     for method, changed in (("patchmatch", True), ("telea", False)):
         plain, weighed = (image_synthesis(method, {}, 1.0, curation)(picture, MASK) for curation in (False, True))
         assert (plain != weighed).any() == changed
+
+
+def test_no_fog_is_mixed_in_deep_in_a_large_mask() -> None:
+    picture, mask = texture(260, 260), np.zeros((260, 260), bool)
+    picture[:, 130:] *= 0.3
+    mask[30:230, 30:230] = True
+    assert np.abs(curated(picture, mask) - picture)[100:160, 100:160].max() < 0.01

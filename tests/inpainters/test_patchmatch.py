@@ -112,7 +112,8 @@ def test_an_edge_that_votes_make_too_weak_gives_no_halo() -> None:
     image = np.full((60, 60, 3), 0.1, np.float32)
     image[30:] = 0.9
     votes = Votes(image, np.zeros_like(image), 0.5 * np.diff(image, axis=0, append=image[-1:]))
-    plain, tolerant = (np.abs(each(image, mask, votes)[10:26] - 0.1).max() for each in (relax, relax_up_to_edges))
+    results = relax(image, mask, votes), relax_up_to_edges(image, mask, votes, 0.005)
+    plain, tolerant = (np.abs(result[10:26] - 0.1).max() for result in results)
     assert tolerant < 0.02 < 0.06 < plain
 
 

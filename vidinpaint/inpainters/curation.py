@@ -24,6 +24,7 @@ CURATION = Weights(
 CHANNELS = 10
 MARGIN = 24  # pixels around the mask that the network sees
 MAX_DEPTH = 56  # pixels; it has seen no deeper masks
+HALF_DEPTH = 30  # pixels at which half of its change is made: deeper, lines are fog, and it would mix that in
 KEPT_DETAIL = 0.6  # of the finest detail that it would take away: its measures reward blur
 SPECK = 25  # pixels; smaller marks on a plain surface would each take up the change as a blotch
 PLAIN = 0.005  # contrast of a surface on which half of its change is made
@@ -43,19 +44,20 @@ def curated(inpainted: np.ndarray, mask: np.ndarray, lines: np.ndarray | None = 
         given = candidates(patches, inside, None if lines is None else lines[region])
         with one_opencv_thread():
             weighed = TiledNetwork(CURATION, "our network for curation", CHANNELS, 3)(given)
-        result[region][inside] = np.clip((patches + _limited(weighed - patches, patches))[inside], 0, 1)
+        result[region][inside] = np.clip((patches + _limited(weighed - patches, patches, inside))[inside], 0, 1)
     return result
 
 
-def _limited(change: np.ndarray, patches: np.ndarray) -> np.ndarray:
+def _limited(change: np.ndarray, patches: np.ndarray, mask: np.ndarray) -> np.ndarray:
     """The network's change of the patches, both float32 (H, W, 3), without what viewers notice more than it does.
 
-    That is the loss of fine texture, and any streak or glow on a plain surface, such as the sky.
+    That is the loss of fine texture, any streak or glow on a plain surface, such as the sky, and fog deep in the mask.
     """
     change = change - KEPT_DETAIL * _finer_than(change, 1.0)
     contrast = np.square(cv2.GaussianBlur(channel_max(np.abs(_finer_than(patches, 1.5))), (0, 0), 2.0))
     share = contrast / (contrast + PLAIN**2)
-    return np.asarray(change * per_channel(np.minimum(share, cv2.blur(share, (SPECK, SPECK)))))
+    share = np.minimum(share, cv2.blur(share, (SPECK, SPECK))) / (1 + (distance_outside(mask) / HALF_DEPTH) ** 4)
+    return np.asarray(change * per_channel(share))
 
 
 def _finer_than(picture: np.ndarray, sigma: float) -> np.ndarray:

@@ -22,6 +22,7 @@ PIECE = 512  # patches scanned one after the other
 FULL_WEIGHT = 16  # of a known pixel in a comparison; weights are whole numbers
 CHANNELS = 4  # red, green, blue, texture; a constant, so that the compiler unrolls the rows of a patch
 MAX_RADIUS = 10  # with a larger one, the sum of a patch would not fit into 32 bits
+FARTHEST = 2**31 - 1  # of such sums
 
 
 class Search(NamedTuple):
@@ -35,6 +36,7 @@ class Search(NamedTuple):
     weight   uint8 (H + 2 radius, (W + 2 radius) * CHANNELS), of each sample in comparisons, 0 outside the image
     total    float32 (N,), sum of the weights of a patch over all channels
     radius   of the patches, in pixels
+    factor   float32 (H, W), by which the distance to the patch around a pixel is multiplied when matches are compared
     """
 
     y: np.ndarray
@@ -46,6 +48,7 @@ class Search(NamedTuple):
     weight: np.ndarray
     total: np.ndarray
     radius: int
+    factor: np.ndarray
 
 
 class _ScanOptions(NamedTuple):
@@ -56,11 +59,11 @@ class _ScanOptions(NamedTuple):
     seed: int
 
 
-def prepare(mask: np.ndarray, radius: int, trust: float) -> Search:
+def prepare(mask: np.ndarray, radius: int, trust: float, factor: np.ndarray | None = None) -> Search:
     """The patches that touch a mask bool (H, W), True = inpaint, and those that can be copied; radius in pixels.
 
     trust, 0 to 1, is the factor of the weight of a mask pixel per pixel of distance to the nearest known one; with 0
-    only known pixels are compared.
+    only known pixels are compared. factor: see `Search`. Default: 1 everywhere.
     """
     y, x = (axis.astype(np.int32) for axis in np.nonzero(touching(mask, radius)))
     entry = np.full(mask.shape, -1, np.int32)
@@ -73,7 +76,8 @@ def prepare(mask: np.ndarray, radius: int, trust: float) -> Search:
     sums = cv2.boxFilter(weight, cv2.CV_32F, (side, side), normalize=False, borderType=cv2.BORDER_CONSTANT)
     total = np.maximum(CHANNELS * sums[y + radius, x + radius], 1)
     sources = np.ascontiguousarray(np.argwhere(clean), np.int32)
-    return Search(y, x, depth[y, x], entry, clean, sources, np.repeat(weight, CHANNELS, axis=1), total, radius)
+    weight, factor = np.repeat(weight, CHANNELS, axis=1), np.ones_like(depth) if factor is None else factor
+    return Search(y, x, depth[y, x], entry, clean, sources, weight, total, radius, factor)
 
 
 def random_matches(search: Search, seed: int) -> np.ndarray:
@@ -142,7 +146,7 @@ def _measure(start, stop, search, padded, matches, distances):  # type: ignore[n
     for k in range(start, stop):
         # as padded has a margin of the radius, the centre of a patch in the image is its corner here
         y, x, v, u = np.int64(ys[k]), np.int64(xs[k]), np.int64(matches[k, 0]), np.int64(matches[k, 1])
-        distances[k] = patch_distance(padded, padded, weight, y, x, v, u, side, np.int32(2147483647))
+        distances[k] = patch_distance(padded, padded, weight, y, x, v, u, side, np.int32(FARTHEST))
 
 
 @inner
@@ -159,7 +163,7 @@ def random_number(value):  # type: ignore[no-untyped-def]
 def _scan(start, stop, search, padded, options, before, matches, distances):  # type: ignore[no-untyped-def]
     """One scan of propagation and random search, over pieces; `before` holds the matches as they were."""
     ys, xs, entry, clean, weight = search.y, search.x, search.entry, search.clean, search.weight
-    reach, forward, seed = options
+    (reach, forward, seed), factor = options, search.factor
     height, width = entry.shape
     count = len(ys)
     side = 2 * search.radius + 1
@@ -188,7 +192,8 @@ def _scan(start, stop, search, padded, options, before, matches, distances):  # 
                     around //= 2
                 if v < 0 or u < 0 or v >= height or u >= width or not clean[v, u] or (v == best_v and u == best_u):
                     continue
-                distance = patch_distance(padded, padded, weight, y, x, v, u, side, best)
-                if distance < best:
+                limit = np.int32(min(best * np.float64(factor[best_v, best_u] / factor[v, u]), FARTHEST))
+                distance = patch_distance(padded, padded, weight, y, x, v, u, side, limit)
+                if distance < limit:
                     best_v, best_u, best = v, u, distance
             matches[k, 0], matches[k, 1], distances[k] = best_v, best_u, best

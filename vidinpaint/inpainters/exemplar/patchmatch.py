@@ -3,12 +3,13 @@
 Each patch that touches the mask is matched with a clean one elsewhere (`matching`); the matches vote for colours and
 for differences of neighbours; the mask is inpainted according to the votes (`voting`). This is repeated, as in
 expectation maximisation, from a size at which the mask is shallow up to full size. Patches that touch the
-mask are never copied. Five things are essential:
+mask are never copied. Six things are essential:
 
 - Lines and edges are continued first (`straight_lines`, `coherence`), and that guess leads the first matches.
+- Plain patches and distant ones must fit better than others to be chosen (`handicap`).
 - Guessed pixels count less in comparisons the deeper they lie in the mask.
-- Differences are copied, not colours: patches adapt to the light at their destination, and large regions get their
-  colours from all around the mask, which matching alone leaves to chance.
+- Differences are copied, so that patches adapt to the light at their destination. Where they fit badly, as between two
+  surfaces, their colours are held as well: otherwise the one fades into the other, and there is fog.
 - Structure is decided at the coarser sizes, and they cost little. There, patches are larger, so that they see where an
   edge or a row of windows leads, and matches are searched for longer.
 - A channel of roughness keeps flat patches out of textured surfaces (`texture`). It counts less at coarser sizes,
@@ -35,6 +36,7 @@ import numpy as np
 from vidinpaint.core.progress import report_progress
 from vidinpaint.core.settings import setting
 from vidinpaint.inpainters.curation import CURATION, curated
+from vidinpaint.inpainters.exemplar.handicap import handicap
 from vidinpaint.inpainters.exemplar.line_guide import along_lines, line_guide
 from vidinpaint.inpainters.exemplar.matching import (
     MAX_RADIUS,
@@ -60,12 +62,14 @@ log = logging.getLogger(__name__)
 TRUST = 0.5  # factor of the weight of guessed pixels in comparisons per pixel of depth
 SPREAD = 8.0  # of the votes, in units of the 75th percentile of the distances; with less, plain patches outvote edges
 LAST_SPREAD = 0.02  # of the last votes, for a sharp result
+HOLD = 0.03  # weight of a voted colour at full size; four times as much per coarser one reaches equally far
+MISFIT = 100.0  # distance of the matches below which it falls: a gradient in the sky would break into steps
 ROUGHNESS_DECAY = 0.5  # factor of the roughness per coarser size
-EXTRA_ROUNDS = 5  # per coarser size
+EXTRA_ROUNDS = 2  # per coarser size
 EXTRA_SCANS = 2  # of matching per round and coarser size
 EXTRA_RADIUS = 1  # pixels, of the patches at all coarser sizes
 SETTLED = 0.02  # share of the patches with a new match below which a coarser size needs no further round
-NEARBY = 64  # pixels; in clips, patches from farther away made 60 pictures worse, and cost time
+NEARBY = 64  # pixels around a mask, besides its own size, in which patches are looked for
 MIN_PARALLEL = 8192  # patches; with fewer, threads wait for each other longer than they work
 
 
@@ -77,14 +81,14 @@ class PatchMatch(ImageInpainter, Learned):
     repeats: bool = setting(True, "Whether periodic patterns, such as windows and tiles, are continued as a whole.")
     radius: int = setting(3, "Radius of the patches.", low=1, high=MAX_RADIUS, unit="pixels")
     rounds: int = setting(2, "Rounds of matching and voting at full size.", low=1, high=100)
-    coarsest_rounds: int = setting(12, "Rounds of matching and voting at the coarsest size.", low=1, high=1000)
+    coarsest_rounds: int = setting(8, "Rounds of matching and voting at the coarsest size.", low=1, high=1000)
     scans: int = setting(2, "Scans of matching per round.", low=1, high=100)
     seed: int = setting(0, "Seed of the random search.", low=0, high=1_000_000)
 
     known_weights: ClassVar[tuple[Weights, ...]] = (CURATION,)  # see `curated`
 
     def margin(self, height: int, width: int) -> int:
-        return 64 + max(height, width)
+        return NEARBY + max(height, width)
 
     def inpaint(self, image: np.ndarray, mask: np.ndarray) -> np.ndarray:
         """See `ImageInpainter`."""
@@ -111,18 +115,18 @@ class PatchMatch(ImageInpainter, Learned):
         layers = [Layer(layer.image * _channel_weights(depth), layer.mask) for depth, layer in enumerate(layers)]
         depth, trust = (len(layers) - 1, TRUST) if guide is None else (_depth_of(guide, layers), 1.0)
         larger = min(radius + extra_radius, MAX_RADIUS)
-        layer, search = layers[depth], _search(layers[depth].mask, larger if depth > 0 else radius, radius, trust)
+        layer, search = layers[depth], _search(layers[depth], larger if depth > 0 else radius, radius, trust)
         guess = push_pull(layer.image, ~layer.mask) if guide is None else _guess(guide, layer, depth)
         matches = random_matches(search, self._seed(depth))
         guess, matches = self._rounds(layer, search, guess, matches, depth, self.coarsest_rounds, max(layer.shape))
         while depth > 0:
             depth -= 1
             layer, coarser = layers[depth], search
-            search = _search(layer.mask, larger if depth > 0 else radius, radius, TRUST)
+            search = _search(layer, larger if depth > 0 else radius, radius, TRUST)
             guess = enlarged(guess * _channel_weights(-1), layer)
             matches = finer_matches(coarser, matches, search, self._seed(depth))
             matches, distances = improve(search, guess, matches, 0, 1, 0)
-            guess = _inpainted(layer, search, guess, matches, distances, SPREAD)
+            guess = _inpainted(layer, search, guess, matches, distances, depth, SPREAD)
             rounds = self.rounds + EXTRA_ROUNDS * depth
             guess, matches = self._rounds(layer, search, guess, matches, depth, rounds, max(layer.shape) // 4)
         return guess[..., :3]
@@ -137,7 +141,7 @@ class PatchMatch(ImageInpainter, Learned):
                 before = matches
                 matches, distances = improve(search, guess, matches, scans, reach, self._seed(depth, 1 + count))
                 last = depth == 0 and count == rounds - 1
-                guess = _inpainted(layer, search, guess, matches, distances, LAST_SPREAD if last else SPREAD)
+                guess = _inpainted(layer, search, guess, matches, distances, depth, LAST_SPREAD if last else SPREAD)
                 # a coarser size has a quarter of the pixels
                 report_progress(0.25**depth * (0.25 + 0.75 * (1 + count) / rounds))
                 if depth > 0 and (matches != before).any(1).mean() < SETTLED:
@@ -156,7 +160,7 @@ class CuratedPatches(ImageInpainter):
     method: PatchMatch
 
     def margin(self, height: int, width: int) -> int:
-        return max(NEARBY, min(height, width) // 2)
+        return NEARBY + min(height, width)
 
     def inpaint(self, image: np.ndarray, mask: np.ndarray) -> np.ndarray:
         """See `ImageInpainter`."""
@@ -169,9 +173,10 @@ class CuratedPatches(ImageInpainter):
         return curated(np.clip(self.method.inpaint_guided(image, mask, guide, EXTRA_RADIUS), 0, 1), mask, lines)
 
 
-def _search(mask: np.ndarray, radius: int, smallest: int, trust: float) -> Search:
+def _search(layer: Layer, radius: int, smallest: int, trust: float) -> Search:
     """The search with patches of a radius if enough of them are clean, otherwise with those of the smallest radius."""
-    return prepare(mask, radius if clean_centres(mask, radius).sum() >= MIN_PATCHES else smallest, trust)
+    radius = radius if clean_centres(layer.mask, radius).sum() >= MIN_PATCHES else smallest
+    return prepare(layer.mask, radius, trust, handicap(layer.image[..., :3], layer.mask, radius))
 
 
 def _depth_of(guide: np.ndarray, layers: list[Layer]) -> int:
@@ -199,14 +204,21 @@ def _channel_weights(depth: int) -> np.ndarray:
 
 
 def _inpainted(
-    layer: Layer, search: Search, guess: np.ndarray, matches: np.ndarray, distances: np.ndarray, spread: float
+    layer: Layer,
+    search: Search,
+    guess: np.ndarray,
+    matches: np.ndarray,
+    distances: np.ndarray,
+    depth: int,
+    spread: float,
 ) -> np.ndarray:
     """The guess after a vote. Roughness is set as voted: unlike light, it does not continue across an edge."""
     scale = max(1.0, float(np.percentile(distances, 75)))  # at least one squared grey level
     votes = vote(search, guess, layer.mask, matches, distances, spread * scale)
     result, near = guess.copy(), np.s_[search.y.min() : search.y.max() + 1, search.x.min() : search.x.max() + 1]
     votes = Votes(*(np.ascontiguousarray(each[near]) for each in votes))
-    result[near] = relax_up_to_edges(guess[near], layer.mask[near], votes)
+    hold = HOLD * 4**depth / (1 + (MISFIT / scale) ** 4)
+    result[near] = relax_up_to_edges(guess[near], layer.mask[near], votes, hold)
     np.copyto(result[near][..., 3], votes.value[..., 3], where=layer.mask[near])
     return result
 

@@ -24,7 +24,6 @@ SWEEPS = 12  # of relaxation: few suffice, as the coarser size provides the righ
 MIN_WEIGHT = np.float32(1e-30)  # of a match and of a sum of weights: smaller numbers would underflow to zero
 OMEGA = 1.6  # of successive over-relaxation
 EDGE = 0.01  # voted difference across which two pixels are tied with a quarter of the strength
-TIED_SCREEN = 0.005  # as SCREEN, times the weaker tie of a pixel
 NONE, ONE = (np.float32(0),) * CHANNELS, np.uint64(1)
 DETAIL_SCREEN, DETAIL_SWEEPS, DETAIL_OMEGA = 0.3, 4, 1.2  # reach a pixel or two
 
@@ -70,15 +69,16 @@ def relax(image: np.ndarray, mask: np.ndarray, votes: Votes) -> np.ndarray:
     return _relaxed(image, mask, votes, np.ones((*mask.shape, 2), np.float32), SCREEN, SWEEPS, OMEGA)
 
 
-def relax_up_to_edges(image: np.ndarray, mask: np.ndarray, votes: Votes) -> np.ndarray:
+def relax_up_to_edges(image: np.ndarray, mask: np.ndarray, votes: Votes, screen: float) -> np.ndarray:
     """As `relax`, but where the votes do not fit together, edges take up the error instead of the surfaces beside them.
 
     So a bright thing gets no halo, and a dark surface no glow (Tao, Johnson, Paris 2010, Error-tolerant Image
     Compositing). Fine texture would lose contrast as edges do, and is put back in a second, short step.
+    screen: as SCREEN, times the weaker tie of a pixel.
     """
     sizes = np.dstack([channel_max(np.abs(differences[..., :3])) for differences in (votes.across, votes.down)])
     ties = np.square(EDGE / (EDGE + sizes))
-    light = _relaxed(image, mask, votes, ties, TIED_SCREEN, SWEEPS, OMEGA)
+    light = _relaxed(image, mask, votes, ties, screen, SWEEPS, OMEGA)
     held = votes._replace(value=light)
     return _relaxed(light, mask, held, np.ones_like(ties), DETAIL_SCREEN, DETAIL_SWEEPS, DETAIL_OMEGA)
 

@@ -24,6 +24,7 @@ from vidinpaint.propagation.shadows.darkened import lying_under, mistaken_shadow
 from vidinpaint.propagation.shadows.gain import shadow_gain
 from vidinpaint.propagation.shadows.lifting import lifted_share
 from vidinpaint.propagation.shadows.same_colour import of_same_colour
+from vidinpaint.propagation.shadows.stubs import shadow_stubs
 from vidinpaint.propagation.things_beside import ThingsBeside, apart
 from vidinpaint.stages.exposure import MatchExposure, exposure_of
 from vidinpaint.video.pixels.colour import downscaled_rgb, rgb_from_planes
@@ -153,7 +154,7 @@ def _found(
 
     A shadow whose gain can be told is not among it; that gain is returned, too, or None.
     """
-    found, gain = np.zeros_like(masks), None
+    found, compared, gain = np.zeros_like(masks), np.zeros_like(masks), None
     searched = _lower_parts(masks) if ground_only and not tracked else np.ones_like(masks)
     around = flow_around(FLOW, frames, masks)
     passing = passing_by(around, masks)
@@ -172,6 +173,7 @@ def _found(
             if has_shadow and not number:
                 gain = shadow_gain(frames, masks, flow.forward, ROUNDS * reach)
         seen = near & searched & ~joined & ~others & ~missing
+        compared |= seen
         things = ThingsBeside(frames, pixels, joined, seen)
         if has_shadow and gain is None:
             dark = shadows(frames, pixels, masks, seen, things.others(), found) & ~others
@@ -185,6 +187,7 @@ def _found(
         searched &= dilate(far, reach, "square")
     if has_shadow and gain is None:
         found |= mistaken_shadows(frames, masks, found, others) | thinnest_shadows(masks, found)
+        found |= shadow_stubs(frames, masks, compared | others, reach)
     return found, gain
 
 

@@ -81,7 +81,7 @@ def shadows(
     broad, tips = in_threads(lambda size: possible[size] & _is_significant(depth[size], share), range(2))
     found = np.stack(in_threads(lambda one: parts_at(*one), zip(broad, tips)))
     votes = found.view(np.int8) - (seen & ~found)
-    centres, usual = _centres(masks), _usual_brightness(frames, background, found)
+    centres, usual = centres_of(masks), _usual_brightness(frames, background, found)
 
     def shadow(t: int) -> np.ndarray:
         mask, brightness = masks[t], channel_mean(frames[t])
@@ -133,11 +133,11 @@ def mistaken_shadows(frames: np.ndarray, masks: np.ndarray, found: np.ndarray, p
     strong pattern, only a part of it is recognised.
     frames float32 (T, H, W, 3) RGB in [0, 1]; the others bool (T, H, W).
     """
-    mistaken, centres = np.zeros_like(masks), _centres(masks)
+    mistaken, centres = np.zeros_like(masks), centres_of(masks)
 
     def look(t: int) -> None:
         witnesses, possible = np.zeros(masks.shape[1:], np.uint8), np.zeros_like(masks[t])
-        for other, here, there in _neighbours(centres, t, possible.shape):
+        for other, here, there in neighbours(centres, t, possible.shape):
             both = passing[t][here] & found[other][there]
             if both.any():
                 witnesses[here] += both & (channel_max(cv2.absdiff(frames[t][here], frames[other][there])) < ALIKE)
@@ -271,12 +271,12 @@ def _carried(votes: np.ndarray, centres: list[np.ndarray | None], t: int) -> np.
     votes  int8 (T, H, W): 1 for a shadow, -1 for none, 0 where a frame cannot tell; centres: of the masks
     """
     total = np.zeros(votes.shape[1:], np.int8)
-    for other, here, there in _neighbours(centres, t, total.shape):
+    for other, here, there in neighbours(centres, t, total.shape):
         total[here] += votes[other][there]
     return total > 0
 
 
-def _neighbours(
+def neighbours(
     centres: list[np.ndarray | None], t: int, shape: tuple[int, ...]
 ) -> Iterator[tuple[int, Region, Region]]:
     """The frames around frame t, with the regions of t and of each that overlap when the centres of their masks do."""
@@ -288,7 +288,7 @@ def _neighbours(
             yield other, Box(max(x, 0), max(y, 0), *size).slices, Box(max(-x, 0), max(-y, 0), *size).slices
 
 
-def _centres(masks: np.ndarray) -> list[np.ndarray | None]:
+def centres_of(masks: np.ndarray) -> list[np.ndarray | None]:
     """Of their mass, since a leg that is stretched out moves that of their box; None for an empty mask."""
     return [centre_of_mass(mask) if mask.any() else None for mask in masks]
 

@@ -3,8 +3,8 @@
     python benchmarks/quality.py [--shared ../shared] [--clips tennis,coffee] [--masks static,logo] [--size 432x240]
 
 By default all development clips at their own sizes, which takes hours: `--resume` goes on with what is in the result,
-and `--one-each` gives every clip one kind of mask, in turn. `--keep` stores what the first script made, which is slow
-and never changes, and takes it from there the next time.
+and `--one-each` gives every clip one kind of mask, in turn. `--only-ours` keeps the figures of the other two methods
+that the result has, since they are slow and never change.
 For every case and method: PSNR and deep feature distance over the masks, SSIM of whole frames, warping error relative
 to that of the truth, fine detail relative to that of the truth, seconds per frame. Writes them to
 benchmarks/results/quality.json after every case, a picture of each case to build/quality, and prints a Markdown table.
@@ -55,18 +55,11 @@ def measure(result: np.ndarray, truth: np.ndarray, masks: np.ndarray) -> Row:
     }
 
 
-def timed(method: Method, frames: np.ndarray, masks: np.ndarray, kept: Path | None) -> tuple[np.ndarray, float]:
-    """The result and its seconds per frame; kept: a file that holds them, or is written."""
-    if kept and kept.exists():
-        with np.load(kept) as stored:
-            return stored["result"], float(stored["seconds"])
+def timed(method: Method, frames: np.ndarray, masks: np.ndarray) -> tuple[np.ndarray, float]:
+    """The result and its seconds per frame."""
     begin = time.perf_counter()
     result = method(frames, masks)
-    seconds = round((time.perf_counter() - begin) / len(frames), 4)
-    if kept:
-        kept.parent.mkdir(parents=True, exist_ok=True)
-        np.savez(kept, result=result, seconds=seconds)
-    return result, seconds
+    return result, round((time.perf_counter() - begin) / len(frames), 4)
 
 
 def table(rows: list[Row], methods: list[str]) -> str:
@@ -100,7 +93,7 @@ def main() -> None:
     parser.add_argument("--result", default="quality.json", help="name of the file in results")
     parser.add_argument("--resume", action="store_true", help="keep the cases that the result already has")
     parser.add_argument("--one-each", action="store_true", help="one kind of mask for each clip")
-    parser.add_argument("--keep", action="store_true", help="store the first script's results, and use stored ones")
+    parser.add_argument("--only-ours", action="store_true", help="keep the other methods' figures of the result")
     options = parser.parse_args()
     shared = shared_folder(options.shared)
     first_script = load_prototype(shared)
@@ -115,13 +108,14 @@ def main() -> None:
     paths, clips = clip_paths(shared), shared / "data" / "clips"
     width, height = map(int, options.size.split("x"))
     result_path = RESULTS / options.result
-    rows: list[Row] = json.loads(result_path.read_text()) if options.resume and result_path.exists() else []
-    done = {(row["clip"], row["masks"]) for row in rows}
+    earlier = json.loads(result_path.read_text()) if result_path.exists() else []
+    kept: dict[tuple[str, str], Row] = {(row["clip"], row["masks"]): row for row in earlier}
+    rows = kept if options.resume or options.only_ours else {}
     names = options.clips.split(",") if options.clips else list(paths)
     kinds = options.masks.split(",")
     in_turn = {clip: [kind] for clip, kind in zip(paths, cycle(kinds))}
     cases = [(clip, kind) for clip in names for kind in (in_turn[clip] if options.one_each else kinds)]
-    cases = [case for case in cases if case not in done]
+    cases = [case for case in cases if not (options.resume and case in rows)]
     for kind in ("moving", "static") if cases else ():  # compiles kernels
         warm_up = load_clip(paths["coffee"], 8), masks_of(kind, clips, 8)
         for method in methods.values():
@@ -129,17 +123,15 @@ def main() -> None:
     for clip, kind in tqdm(cases, unit="case"):
         frames = load_clip(paths[clip], options.frames, width, height)
         masks = scaled_masks(masks_of(kind, clips, len(frames)), frames.shape[2], frames.shape[1])
-        row: Row = {"clip": clip, "masks": kind, "size": f"{frames.shape[2]}x{frames.shape[1]}"}
-        results = {}
-        for name, method in methods.items():
-            kept = PICTURES / f"{clip}_{kind}_{options.size}_{len(frames)}.npz"
-            is_kept = options.keep and method is first
-            results[name], row[f"{name}_seconds"] = timed(method, frames, masks, kept if is_kept else None)
+        measured, results = {"vidinpaint": ours} if (clip, kind) in rows else methods, {}
+        size = f"{frames.shape[2]}x{frames.shape[1]}"
+        row = rows.setdefault((clip, kind), {"clip": clip, "masks": kind, "size": size})
+        for name, method in measured.items():
+            results[name], row[f"{name}_seconds"] = timed(method, frames, masks)
             row |= {f"{name}_{key}": value for key, value in measure(results[name], frames, masks).items()}
         contact_sheet(PICTURES / f"{clip}_{kind}.jpg", {**results, "truth": frames}, masks)
-        rows.append(row)
-        result_path.write_text(json.dumps(rows, indent=1) + "\n")
-    print(table(rows, list(methods)))
+        result_path.write_text(json.dumps(list(rows.values()), indent=1) + "\n")
+    print(table(list(rows.values()), list(methods)))
 
 
 if __name__ == "__main__":

@@ -289,7 +289,7 @@ def neighbours(
 
 
 def centres_of(masks: np.ndarray) -> list[np.ndarray | None]:
-    """Of their mass, since a leg that is stretched out moves that of their box; None for an empty mask."""
+    """Of the mass of masks bool (T, H, W), since a stretched leg moves that of their box; None for an empty one."""
     return [centre_of_mass(mask) if mask.any() else None for mask in masks]
 
 

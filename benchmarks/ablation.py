@@ -52,6 +52,7 @@ STEPS: dict[str, dict[str, Step]] = {
         "closing seams between sources": Step(  # colours are held so firmly that nothing bends them
             function="vidinpaint.propagation.seams._screening", instead=lambda _, values, __: np.full_like(values, 1e6)
         ),
+        "ties across cracks": Step(function="vidinpaint.propagation.seams._bridge"),
         "reducing flicker": Step(("flicker.on=false",)),
         "exposure": Step(("exposure.on=false",)),
     },

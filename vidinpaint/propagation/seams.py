@@ -28,6 +28,9 @@ AGREED, AGREED_BESIDE_OBJECT = 0.05, 2.0
 """Added where both directions agree. Both may be wrong, so a seam still closes over a few pixels; but beside an object,
 it is more often the known pixel that is wrong: a sliver that its mask has missed."""
 AGREEMENT = 10 / 255  # colour difference over which that falls
+WIDEST_CRACK, MAX_STEP = 6, np.float32(0.1)
+"""Pixels without a colour across which two sides are still tied, unless they differ by more: that is an edge. Nothing
+is found where two sources just fail to meet, and their difference in light would stay as a step."""
 SWEEPS = 32  # at most
 MAX_LAST_CHANGE = np.float32(0.3 / 255)  # largest change of a sweep that is the last
 
@@ -91,10 +94,12 @@ def close_seams(
             return
         places = found, mask_pixels.y[own], mask_pixels.x[own]
         given = (each[own] for each in (candidates.frame, candidates.position, candidates.colour, weights))
+        sources = _Sources(pixels, unknown, *given)
         colour, screening = target[own].copy(), _screening(weights[own], difference[own], most)
         equations, room = _Equations.empty(len(colour)), np.empty((2, 3), np.float32)
         _hold(found, colour, screening, equations)
-        _guide(t, places, index[t], own.start, _Sources(pixels, unknown, *given), colour, room, equations)
+        _bridge(t, places, index[t], own.start, sources, colour, equations)
+        _guide(t, places, index[t], own.start, sources, colour, room, equations)
         _solve(pixels[t], places, colour, equations, _omega(screening))
 
     shared_out(close, np.flatnonzero(np.diff(mask_pixels.offsets)).tolist())
@@ -148,6 +153,37 @@ def _hold(found, target, screening, equations):  # type: ignore[no-untyped-def]
             right[k, c] = screening[k] * target[k, c]
         for direction in range(4):
             neighbour[k, direction], tie[k, direction] = k, 0
+
+
+@kernel
+def _bridge(t, places, index, first, sources, target, equations):  # type: ignore[no-untyped-def]
+    """Tie each entry of frame t to what lies beyond a crack beside it; the other arguments are those of `_guide`."""
+    found, ys, xs = places
+    pixels, unknown, _, _, _, weight = sources
+    right, inverse, neighbour, ties = equations
+    H, W = index.shape
+    for k in found:
+        for direction in range(4):
+            y, x = np.int64(ys[k]), np.int64(xs[k])
+            for width in range(WIDEST_CRACK + 1):
+                y, x = _neighbour(direction, y, x)
+                if not (0 <= y < H and 0 <= x < W):
+                    break
+                j = index[y, x] - first
+                is_crack = weight[j, 0] + weight[j, 1] <= 0 if j >= 0 else unknown[t, y, x]
+                if is_crack:
+                    continue
+                if width:
+                    beyond, own = target[j] if j >= 0 else pixels[t, y, x], target[k]
+                    step = max(abs(beyond[0] - own[0]), abs(beyond[1] - own[1]), abs(beyond[2] - own[2]))
+                    tie = max(np.float32(1) - step / MAX_STEP, np.float32(0)) / np.float32(width + 1)
+                    inverse[k] += tie
+                    if j >= 0:
+                        neighbour[k, direction], ties[k, direction] = j, tie
+                    else:
+                        for c in range(3):
+                            right[k, c] += tie * beyond[c]
+                break
 
 
 @kernel

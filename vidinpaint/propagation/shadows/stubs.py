@@ -1,6 +1,6 @@
 """`shadow_stubs`: the short shadow at the feet of somebody who stands, whose ground no frame shows without it.
 
-Left behind, it is a dark spot that moves about by itself. Nothing can be compared, so it is told by its looks: darker
+Left behind, it is a dark spot that moves about by itself. It can only be recognised by its looks: it is darker
 than the plain ground on all its sides, of the same hue, and at the foot of the mask in most frames. A kerb or a line
 goes on beyond the reach, and is left alone; a dark stone that touches the feet all the time is not.
 """

@@ -33,7 +33,7 @@ def shadow_stubs(frames: np.ndarray, masks: np.ndarray, seen: np.ndarray, reach:
     """bool (T, H, W): such shadows, with their penumbra.
 
     frames  float32 (T, H, W, 3) RGB in [0, 1]
-    masks   bool (T, H, W), True = the object that is removed, and what is known of its shadow
+    masks   bool (T, H, W), True = the object that is removed
     seen    bool (T, H, W): where other frames show the ground, and have decided already
     reach   pixels from the masks within which a shadow ends
     """

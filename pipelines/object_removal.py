@@ -3,18 +3,19 @@
 from vidinpaint.core.graph import Graph
 from vidinpaint.stages.decode import Decode
 from vidinpaint.stages.detect import Detect
-from vidinpaint.stages.exposure import CompensateExposure
+from vidinpaint.stages.exposure import CompensateExposure, RestoreExposure
 from vidinpaint.stages.finish import Finish
 from vidinpaint.stages.flicker import ReduceFlicker
 from vidinpaint.stages.flow import EstimateFlow
 from vidinpaint.stages.inpaint import Inpaint
 from vidinpaint.stages.mask import OpenMasks, ReadMask
 from vidinpaint.stages.mask_fit import FitMasks, MeasureFit
+from vidinpaint.stages.original import KeepOriginal
 from vidinpaint.stages.plan import MakePlan
 from vidinpaint.stages.propagate import Propagate
 from vidinpaint.stages.reference_frames import CompleteReferenceFrames
 from vidinpaint.stages.replaced_surroundings import MeetSurroundings
-from vidinpaint.stages.resting import PropagateAtRest
+from vidinpaint.stages.resting import FindMoving, PropagateAtRest
 from vidinpaint.stages.scan import Scan
 from vidinpaint.stages.sequences import CHECK_AND_WRITE, CROP
 from vidinpaint.stages.shadows import FindShadows, IncludeShadows, LiftShadow, MatchExposureOnce
@@ -35,15 +36,18 @@ graph = Graph(
     mask=IncludeShadows(),
     **CROP,
     exposure=MatchExposureOnce(),
+    original=KeepOriginal(),
     compensated=CompensateExposure(),
     at_rest=PropagateAtRest(),
+    moving=FindMoving(),
     flow=EstimateFlow(),
     propagated=Propagate(),
     completed=Inpaint(),
     background=WeighThinParts(),
     steady=ReduceFlicker(),
     seamless=MeetSurroundings(),
-    inpainted=ShowThingsBehind(),
+    whole=ShowThingsBehind(),
+    inpainted=RestoreExposure(),
     with_grain=Finish(),
     finished=LiftShadow(),
     **CHECK_AND_WRITE,

@@ -6,7 +6,7 @@ from vidinpaint.stages.composite import Composite
 from vidinpaint.stages.decode import Decode
 from vidinpaint.stages.detect import Detect
 from vidinpaint.stages.encode import Encode
-from vidinpaint.stages.exposure import CompensateExposure, MatchExposure
+from vidinpaint.stages.exposure import CompensateExposure, MatchExposure, RestoreExposure
 from vidinpaint.stages.finish import Finish
 from vidinpaint.stages.flow import EstimateFlow
 from vidinpaint.stages.inpaint import Inpaint
@@ -16,7 +16,7 @@ from vidinpaint.stages.mask_fit import CoverAnything
 from vidinpaint.stages.plan import MakePlan
 from vidinpaint.stages.propagate import Propagate
 from vidinpaint.stages.reference_frames import CompleteReferenceFrames
-from vidinpaint.stages.resting import PropagateAtRest
+from vidinpaint.stages.resting import FindMoving, PropagateAtRest
 from vidinpaint.stages.scan import Scan
 from vidinpaint.stages.thin_parts import WeighThinParts
 from vidinpaint.stages.unblend import CropUnblended, CropUnknown, FuseUnblended, Unblend
@@ -38,11 +38,13 @@ graph = Graph(
     exposure=MatchExposure(),
     compensated=CompensateExposure(),
     at_rest=PropagateAtRest(),
+    moving=FindMoving(),
     flow=EstimateFlow(passes=1),  # un-blending already stands in where the flow is doubtful
     propagated=Propagate(),
     completed=Inpaint(),
     synthesised=WeighThinParts(),
-    inpainted=FuseUnblended(),
+    whole=FuseUnblended(),
+    inpainted=RestoreExposure(),
     finished=Finish(),
     checked=Check(retries=False),  # under thin marks they gain nothing, at up to three times the time
     result=Composite(),

@@ -3,6 +3,8 @@
 import cv2
 import numpy as np
 
+from vidinpaint.core.clip import ReadPixels
+
 
 def texture(height: int, width: int, seed: int = 0) -> np.ndarray:
     """float32 (height, width, 3) in [0, 1]: noise at several scales, like foliage."""
@@ -24,6 +26,11 @@ def pan(frames: int, height: int, width: int, dx: float, dy: float = 0.0, seed: 
         shift = np.array([[1, 0, reach_x + dx * t], [0, 1, reach_y + dy * t]], np.float32)
         views.append(cv2.warpAffine(world, shift, (width, height), flags=cv2.INTER_CUBIC | cv2.WARP_INVERSE_MAP))
     return np.clip(np.stack(views), 0, 1).astype(np.float32)
+
+
+def reading(frames: np.ndarray) -> ReadPixels:
+    """Of frames float32 (T, H, W, 3)."""
+    return lambda t, box: np.asarray(frames[t, *box.slices])
 
 
 def box_masks(frames: int, height: int, width: int, box: tuple[int, int, int, int]) -> np.ndarray:

@@ -16,4 +16,6 @@ def test_the_list_and_its_map_hold_the_pixels_of_the_chosen_frames(frames: slice
     np.testing.assert_array_equal([pixels.t, pixels.y, pixels.x], np.nonzero(chosen))
     index = pixels.index_map(masks.shape)
     np.testing.assert_array_equal(index[chosen], np.arange(len(pixels)))
-    assert (index[~chosen] == -1).all()
+    assert (index[~chosen & chosen.any((1, 2), keepdims=True)] == -1).all()
+    pixels.write(pixels.x == 4, masks)
+    np.testing.assert_array_equal(masks[chosen], pixels.x == 4)

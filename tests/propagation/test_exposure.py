@@ -37,24 +37,14 @@ def test_levelling_and_back_by_hand() -> None:
     offset = np.array([[0, 0, 0], [0.1, 0, 0]], np.float32)
     levels = Levels(gain, offset)
     frames = np.full((2, 3, 4, 3), 0.25, np.float32)
-    levelled = levels.level(frames)
+    levels.level(frames)
     assert levels.changed.tolist() == [1]
-    assert np.array_equal(levelled[0], frames[0])
-    assert levelled[1, 0, 0] == pytest.approx([0.6, 0.25, 0.125])
-    inpainted = np.zeros((2, 3, 4), bool)
-    inpainted[:, 1] = True
-    levelled[1, 1, 1] = [0.5, 0.4, 0.6]
-    restored = levels.restore(levelled, inpainted, frames)
-    assert restored[1, 1, 1] == pytest.approx([0.2, 0.4, 1])  # 1.2 is cut off
-    assert np.array_equal(restored[~inpainted], frames[~inpainted])
-    assert np.allclose(restored[0], frames[0])
-
-
-def test_no_change_is_the_same_array() -> None:
-    frames = pan(4, 40, 40, 1)
-    none = Levels.none(4)
-    assert none.level(frames) is frames
-    assert none.restore(frames, np.ones(frames.shape[:3], bool), frames) is frames
+    assert (frames[0] == 0.25).all()
+    assert frames[1, 0, 0] == pytest.approx([0.6, 0.25, 0.125])
+    frames[1, 1, 1] = [0.5, 0.4, 0.6]
+    levels.restore(frames)
+    assert frames[1, 1, 1] == pytest.approx([0.2, 0.4, 1])  # 1.2 is cut off
+    assert np.allclose(frames[:, 0], 0.25)
 
 
 @pytest.mark.parametrize("speed", [0, 0.4, 3])
@@ -72,7 +62,8 @@ def test_a_ramp_of_each_channel_is_measured(speed: float) -> None:
     found = levels.gain * gain  # the same for all frames
     assert np.allclose(found / found.mean(0), 1, atol=0.02)
     grey = exposed(np.full((T, 1, 1, 3), 0.4, np.float32), gain, np.linspace(0.05, 0, T))
-    assert np.ptp(levels.level(grey), axis=0).max() < 2.5 / 255
+    levels.level(grey)
+    assert np.ptp(grey, axis=0).max() < 2.5 / 255
 
 
 def test_a_flash_changes_its_frames_only_even_if_it_blinds() -> None:
@@ -105,9 +96,11 @@ def test_a_fade_from_black_stays_black() -> None:
     share = np.minimum(1, np.arange(T) / 5)
     frames = exposed(pan(T, H, W, 1.5), share)
     levels = levels_of(frames, MASKS)
-    levelled = levels.level(frames)
+    levelled = frames.copy()
+    levels.level(levelled)
     assert np.allclose(levelled[1:6].mean((1, 2)), levelled[8].mean((0, 1)), atol=0.03)
-    restored = levels.restore(levelled[[8] * T], np.ones((T, H, W), bool), frames)
+    restored = levelled[[8] * T]
+    levels.restore(restored)
     assert restored[0].max() < 0.02
     assert restored[2].mean() == pytest.approx(0.4 * frames[8].mean(), rel=0.1)
 

@@ -3,7 +3,7 @@
 import numpy as np
 import pytest
 
-from tests.scenes import box_masks, texture
+from tests.scenes import box_masks, reading, texture
 from vidinpaint.propagation.replaced_surroundings import meet_surroundings
 
 MASKS = box_masks(1, 60, 80, (20, 15, 40, 30))
@@ -13,7 +13,7 @@ FRAMES = 0.3 + 0.4 * texture(60, 80)[None]
 @pytest.mark.parametrize("step", [-0.04, 0.04, 0.2, -0.12], ids=["darker", "brighter", "smoke", "faint shadow"])
 def test_a_faint_step_is_closed(step: float) -> None:
     pixels = FRAMES - np.float32(step)
-    meet_surroundings(pixels, np.where(MASKS[..., None], np.float32(np.nan), FRAMES), MASKS)
+    meet_surroundings(pixels, reading(np.where(MASKS[..., None], np.float32(np.nan), FRAMES)), MASKS)
     assert np.abs(pixels - FRAMES)[0, 15, 20:60].max() < abs(step) / 8
     assert np.array_equal(pixels[~MASKS], FRAMES[~MASKS] - np.float32(step))
 
@@ -21,5 +21,5 @@ def test_a_faint_step_is_closed(step: float) -> None:
 @pytest.mark.parametrize("darkened", [0.0, 0.2])
 def test_neither_edges_nor_a_shadow_beside_the_mask_spread(darkened: float) -> None:
     pixels = FRAMES.copy()
-    meet_surroundings(pixels, FRAMES - np.float32(darkened), MASKS)
+    meet_surroundings(pixels, reading(FRAMES - np.float32(darkened)), MASKS)
     assert np.array_equal(pixels, FRAMES)

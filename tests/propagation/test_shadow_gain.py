@@ -60,9 +60,9 @@ def test_a_soft_shadow_around_a_black_one_is_no_gain() -> None:
 
 
 def test_inpainted_pixels_are_kept_where_they_show_the_ground() -> None:
-    truth, ground, objects = GROUND[:1], np.ones((1, H, W), bool), np.zeros((1, H, W), bool)
+    truth, ground, objects = GROUND[0], np.ones((H, W), bool), np.zeros((H, W), bool)
     inpainted = truth.copy()
-    inpainted[:, :, 100:] = 1 - texture(H, 100, seed=5)
+    inpainted[:, 100:] = 1 - texture(H, 100, seed=5)
     share = lifted_share(truth * np.float32(0.97), inpainted, ground, objects, 1.0)
     assert not share[..., :80].any()
     assert share[..., 120:].min() > 0.99

@@ -30,14 +30,11 @@ def test_letters_are_thin_and_a_box_beside_them_is_not() -> None:
 def test_pixels_from_matching_places_stay_and_others_become_smooth() -> None:
     truth = np.stack([smooth_picture()] * T)
     masks = letters(T)
-    frames = np.where(masks[..., None], np.float32(np.nan), truth)  # what is under the masks is not read
     wrong = np.where(masks[..., None], 1 - truth, truth).astype(np.float32)
-    for mismatch, least, most in ((0.0, 0.99, 1.0), (0.2, 0.0, 0.01)):
+    for mismatch in (0.0, 0.2):
         pixels = wrong.copy()
-        weight = weigh_thin_parts(frames, masks, pixels, np.where(masks, np.float32(mismatch), np.float32(np.nan)))
-        assert least <= weight[masks].min()
-        assert weight[masks].max() <= most
-        assert (weight[~masks] == 1).all()
+        smooth = weigh_thin_parts(pixels, masks, np.where(masks, np.float32(mismatch), np.float32(np.nan)))
+        assert np.array_equal(smooth, masks & bool(mismatch))
         assert np.array_equal(pixels[~masks], wrong[~masks])
         expected = truth if mismatch else wrong
         assert np.abs(pixels - expected)[masks].mean() < 0.02
@@ -63,5 +60,9 @@ def test_a_few_tested_pixels_that_happen_to_be_right_say_little() -> None:
     frames = texture(H, W)[None].copy()
     frames[0, :, :56] = 0.5  # smooth, where only the end of the mask's shifted copy is seen from the upper rows
     mismatch = np.where(masks, np.float32(2e-3), np.float32(np.nan))
-    weight = weigh_thin_parts(frames, masks, frames.copy(), mismatch)
+    brighter = frames + masks[..., None]
+    for pixels in (frames, brighter):
+        weigh_thin_parts(pixels, masks, mismatch)
+    weight = (brighter - frames)[..., 0]
+    assert weight.max() > 0.5
     assert np.abs(np.diff(weight[0, 40:54, 40:100], axis=0)).max() < 0.5

@@ -5,7 +5,7 @@ from dataclasses import replace
 import numpy as np
 import pytest
 
-from tests.scenes import texture
+from tests.scenes import reading, texture
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.window import Box
 from vidinpaint.propagation.followed_things import FollowedThing, _is_certain
@@ -36,7 +36,7 @@ def completed(scene: tuple[np.ndarray, ...], passing: bool = True) -> tuple[np.n
     pixels = np.where(masks[..., None], np.float32(np.nan), frames)  # what is masked must not be read
     flow = replace(FlowPair.zero(T, HEIGHT, WIDTH), background=True, passing=walker & ~masks if passing else None)
     result = np.repeat(ground[None], T, 0)
-    shown = show_things_behind(pixels, masks, flow, result, slice(0, T))
+    shown = show_things_behind(reading(pixels), masks, flow, result, slice(0, T))
     return result, shown
 
 
@@ -68,7 +68,7 @@ def test_what_looks_like_the_background_is_not_painted_over_it(scene: tuple[np.n
     ground, frames, walker, masks = scene
     flow = replace(FlowPair.zero(T, HEIGHT, WIDTH), background=True, passing=walker & ~masks)
     background = np.where(masks[..., None], ground, frames)
-    assert not show_things_behind(frames, masks, flow, background, slice(0, T)).any()
+    assert not show_things_behind(reading(frames), masks, flow, background, slice(0, T)).any()
 
 
 def test_ground_that_seems_to_leap_once_is_no_thing() -> None:

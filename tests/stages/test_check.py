@@ -1,16 +1,22 @@
 """The check measures what viewers will see: inpainted pixels under the mask, the frame's own around it."""
 
+from dataclasses import replace
+
 import numpy as np
+import pytest
 
 from tests.scenes import box_masks, pan
 from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.core.window import Box, Window
+from vidinpaint.stages import check
 from vidinpaint.stages.check import Check
+from vidinpaint.video.arrays.reader import ArrayReader
 
-FRAMES = pan(8, 60, 70, 1.0)
+WHOLE = np.rint(255 * pan(8, 80, 90, 1.0)).astype(np.uint8)
+CLIP = replace(ArrayReader(WHOLE).read(np.arange(8), 0, 8), first=20)
 MASK = box_masks(8, 80, 90, (30, 25, 24, 20))
 BOX = Box(10, 12, 70, 60)
-CROP_MASK = MASK[:, *BOX.slices]
+FRAMES, CROP_MASK = WHOLE[:, *BOX.slices] / np.float32(255), MASK[:, *BOX.slices]
 WINDOW = Window(0, 0, 22, 26, 20, 28, (BOX,))
 
 
@@ -20,7 +26,7 @@ def finished(inpainted: np.ndarray, pixels: np.ndarray) -> Canvas:
 
 
 def test_the_truth_is_good_and_frames_have_their_index() -> None:
-    checked = Check()(FRAMES, MASK, BOX, finished(CROP_MASK, FRAMES), WINDOW)
+    checked = Check()(CLIP, MASK, BOX, finished(CROP_MASK, FRAMES), WINDOW)
     assert checked.verdict == "good"
     assert [frame.index for frame in checked.frames] == [22, 23, 24, 25]
     assert all(frame.warp_error_inside is not None for frame in checked.frames[:-1])
@@ -28,11 +34,17 @@ def test_the_truth_is_good_and_frames_have_their_index() -> None:
     assert {frame.inpainted for frame in checked.frames} == {24 * 20}
 
 
+def test_the_parts_in_which_frames_are_measured_change_nothing(monkeypatch: pytest.MonkeyPatch) -> None:
+    whole = Check()(CLIP, MASK, BOX, finished(CROP_MASK, FRAMES), WINDOW)
+    monkeypatch.setattr(check, "PART", 3)
+    assert Check()(CLIP, MASK, BOX, finished(CROP_MASK, FRAMES), WINDOW) == whole
+
+
 def test_pixels_inpainted_outside_the_mask_are_not_measured() -> None:
     wider = box_masks(8, 60, 70, (16, 9, 32, 28))
     outside = np.where((wider & ~CROP_MASK)[..., None], np.float32(0), FRAMES)
-    assert Check()(FRAMES, MASK, BOX, finished(wider, outside), WINDOW).verdict == "good"
+    assert Check()(CLIP, MASK, BOX, finished(wider, outside), WINDOW).verdict == "good"
     inside = np.where(CROP_MASK[..., None], np.float32(0), FRAMES)
-    checked = Check()(FRAMES, MASK, BOX, finished(wider, inside), WINDOW)
+    checked = Check()(CLIP, MASK, BOX, finished(wider, inside), WINDOW)
     assert checked.verdict == "bad"
     assert checked.reasons[0].startswith("in the middle, a seam is visible")

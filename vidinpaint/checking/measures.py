@@ -16,6 +16,7 @@ import numpy as np
 
 from vidinpaint.checking.record import FrameCheck
 from vidinpaint.core.canvas import Canvas, Source
+from vidinpaint.core.window import Box
 from vidinpaint.numerics.kernels import kernel
 from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.numerics.threads import in_threads
@@ -45,8 +46,10 @@ def measure(canvas: Canvas, first: int, motion: Motion) -> tuple[FrameCheck, ...
     Temporal measures compare a frame with the next one; the last frame has none.
     """
     inpainted = canvas.inpainted
-    rows, columns = _surroundings(inpainted)
-    pixels, source, inpainted = (values[:, rows, columns] for values in (canvas.pixels, canvas.source, inpainted))
+    box = surroundings(inpainted)
+    if not box:
+        return ()
+    pixels, source, inpainted = (values[:, *box.slices] for values in (canvas.pixels, canvas.source, inpainted))
 
     def check(t: int) -> FrameCheck:
         frame = _Frame(pixels[t], inpainted[t])
@@ -60,7 +63,9 @@ def measure(canvas: Canvas, first: int, motion: Motion) -> tuple[FrameCheck, ...
 
 def changed(clip: np.ndarray, result: np.ndarray, inpainted: np.ndarray) -> float:
     """See `Measures.changed`; both frames float32 (h, w, 3) in [0, 1], inpainted bool (h, w)."""
-    region = _surroundings(inpainted[None])
+    box = surroundings(inpainted[None])
+    assert box  # only such frames are measured
+    region = box.slices
     difference = cv2.cvtColor(cv2.absdiff(clip[region], result[region]), cv2.COLOR_RGB2GRAY)
     return float(np.mean(cv2.blur(difference, CHANGE_SIZE)[inpainted[region]] > VISIBLE_CHANGE / 255))
 
@@ -78,10 +83,10 @@ class _Frame:
         return np.asarray(np.clip(self.grey + 0.5, 0, 255).astype(np.uint8))
 
 
-def _surroundings(inpainted: np.ndarray) -> tuple[slice, slice]:
-    """Rows and columns of everything inpainted, with a margin for the ring and for estimating motion."""
+def surroundings(inpainted: np.ndarray) -> Box | None:
+    """The box of all that is inpainted, bool (T, H, W), with a margin for the ring and for estimating motion."""
     box = bounding_box(np.asarray(inpainted.any(0)))
-    return box.expanded(2 * RING, 2 * RING, *inpainted.shape[:0:-1]).slices if box else (slice(0), slice(0))
+    return box.expanded(2 * RING, 2 * RING, *inpainted.shape[:0:-1]) if box else None
 
 
 def _temporal(frame: _Frame, following: _Frame, motion: Motion) -> dict[str, Any]:

@@ -4,13 +4,18 @@ Samples stay in the source's own planes (YUV or RGB, 8 to 16 bit), so that what 
 unchanged. Pixel work happens on float RGB crops made from them (`vidinpaint.video.pixels.colour`).
 """
 
+from collections.abc import Callable
 from dataclasses import dataclass
 from fractions import Fraction
 from typing import Literal
 
 import numpy as np
 
+from vidinpaint.core.window import Box
+
 Matrix = Literal["bt601", "bt709", "bt2020", "rgb"]
+ReadPixels = Callable[[int, Box], np.ndarray]
+"""read(t, box): a part of frame t, float32 (h, w, 3) RGB in [0, 1]."""
 
 
 @dataclass(frozen=True)

@@ -71,12 +71,12 @@ class FlowPair:
         return replace(self, passing=passing, **{name: getattr(self, name)[pairs] for name in names})
 
     def scaled(self, step: int) -> "FlowPair":
-        """The flow of frames that are `step` times as large."""
+        """The flow of frames that are `step` times as large; it takes over the arrays, and changes them."""
         if step == 1:
             return self
-        factor = np.float32(step)
-        forward, backward = self.forward * factor, self.backward * factor
-        return replace(self, forward=forward, backward=backward, step=self.step * step)
+        for motion in (self.forward, self.backward):
+            motion *= np.float32(step)
+        return replace(self, step=self.step * step)
 
     def halved(self) -> "FlowPair":
         """The flow of frames of half the size, rounded up; without `passing`."""

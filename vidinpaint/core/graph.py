@@ -15,7 +15,8 @@ as `name: ClassVar[str] = "decode"`; without one it is the name of the value. It
     write     once per window, in order; may run behind the others, in a separate thread
 
 The stages run in the order in which they are written down. A stage whose class has `needs = "gpu"` runs on
-workers that have one, where workers differ (`vidinpaint.execution.jobs.scheduler`).
+workers that have one, where workers differ (`vidinpaint.execution.jobs.scheduler`). One with `changes = "frames"` may
+change that value in place: it gets a copy unless nothing else needs the value any more.
 """
 
 import dataclasses
@@ -25,6 +26,7 @@ from contextlib import AbstractContextManager
 from typing import Any, ClassVar, Literal, Protocol
 
 from vidinpaint.core.errors import GraphError, SettingError
+from vidinpaint.core.ownership import owned
 from vidinpaint.core.renamed_settings import refuse_old_settings
 from vidinpaint.core.settings import Table, check, choose
 
@@ -98,6 +100,9 @@ class Graph:
             for value in _reads(stage):
                 if value not in known:
                     raise GraphError(f"a value that {name!r} can read", repr(value), choose(value, known))
+            if _changes(stage) not in ("", *_reads(stage)):
+                actual = f"changes = {_changes(stage)!r}"
+                raise GraphError(f"a value that {name!r} reads", actual, choose(_changes(stage), _reads(stage)))
             previous.append(name)
 
     def check_outputs(self) -> None:
@@ -151,12 +156,15 @@ class Graph:
             stage = self.stages[value]
             if value in known:
                 continue
+            arguments = {name: result[name] for name in _reads(stage)}
+            for name in set() if keep else {*self._read_last_by(value)} - {*needed}:
+                del result[name]
             with watch(self.stage_name(value)):
-                result[value] = stage(**{name: result[name] for name in _reads(stage)})
-            if not keep:
-                for name in self._read_last_by(value):
-                    if name not in needed:
-                        del result[name]
+                if changed := _changes(stage):
+                    others = (other for name, other in arguments.items() if name != changed)
+                    arguments[changed] = owned(arguments[changed], [*others, *result.values(), *values.values()])
+                result[value] = stage(**arguments)
+                del arguments  # large ones are freed while the stage is still watched
         return result
 
     @property
@@ -233,6 +241,10 @@ def _own_name(stage: Any) -> str:
     """The `name` of a stage's class; empty where it has none, or where `name` is one of its settings."""
     is_setting = any(field.name == "name" for field in dataclasses.fields(stage))
     return "" if is_setting else str(getattr(type(stage), "name", ""))
+
+
+def _changes(stage: Stage) -> str:
+    return str(getattr(stage, "changes", ""))
 
 
 def _reads(stage: Stage) -> list[str]:

@@ -55,6 +55,10 @@ class Box:
         """The same rectangle, counted from the upper left corner of another one, which it must not leave there."""
         return Box(self.x - outer.x, self.y - outer.y, self.width, self.height)
 
+    def moved(self, dx: int, dy: int) -> "Box":
+        """A box of the same size, so many pixels farther right and down."""
+        return Box(self.x + dx, self.y + dy, self.width, self.height)
+
     def overlaps(self, other: "Box") -> bool:
         """Whether the boxes have a pixel in common."""
         common_x = self.x < other.x + other.width and other.x < self.x + self.width

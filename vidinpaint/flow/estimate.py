@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
+from itertools import chain
 from typing import NamedTuple
 
 import cv2
@@ -24,7 +25,7 @@ from vidinpaint.flow.unreliable_flow import NEAR, unreliable_flow
 from vidinpaint.numerics.channels import lengths, pixels_where
 from vidinpaint.numerics.laplace import interpolate_in_place
 from vidinpaint.numerics.morphology import dilate
-from vidinpaint.numerics.threads import frame_by_frame, in_threads
+from vidinpaint.numerics.threads import in_threads
 
 Guess = Callable[[np.ndarray, np.ndarray, np.ndarray, np.ndarray], np.ndarray]  # see `LearnedCompletion`
 MIN_MOTION = 0.05  # pixels per frame: less counts as no motion while the camera rests
@@ -80,6 +81,7 @@ def first_flow(
                 keep_partly_hidden(ahead, forward, backward, masks[:-1], masks[1:], passing[:-1])
                 keep_partly_hidden(behind, backward, forward, masks[1:], masks[:-1], passing[1:])
             alone = replace(_flow_pair(ahead, behind, still), background=True, passing=passing)
+        del background  # large
     if alone and reaching < HARDLY_REACHING:
         if method.completes and (not outlined or np.median(lengths(alone.camera[0])) < SLOW_CAMERA):
             return FirstFlow(_with_inertia(around, masks, follows), alone, hides_all=True)
@@ -145,18 +147,20 @@ def _planes(around: FlowAround, masks: np.ndarray) -> list[np.ndarray]:
 def _alone(
     around: FlowAround, background: Sequence[np.ndarray], masks: np.ndarray, exact: bool = False
 ) -> tuple[np.ndarray, np.ndarray]:
-    """Both flows, with that of the background under the masks and around them; background: that of its plane.
+    """Both flows, with that of the background under the masks and around them.
 
-    exact  whether the flow is right up to the masks, so that parallax can be measured closer to them, and finer
+    background  that of its plane; its arrays are changed, and returned
+    exact       whether the flow is right up to the masks, so that parallax can be measured closer to them, and finer
     """
     distance, sigma = (NEAR_MASK, 1.0) if exact else (NEAR, 3.0)
     near, replaced = dilate(masks, distance), dilate(masks, 2 * NEAR)
 
-    def replace_near(plane: np.ndarray, flow: np.ndarray, near: np.ndarray, replaced: np.ndarray) -> tuple[np.ndarray]:
-        return (pixels_where(replaced, with_parallax(plane, flow, near, sigma), flow),)
+    def replace_near(plane: np.ndarray, flow: np.ndarray, near: np.ndarray, replaced: np.ndarray) -> None:
+        plane[:] = pixels_where(replaced, with_parallax(plane[None], flow[None], near[None], sigma)[0], flow)
 
-    (forward,) = frame_by_frame(replace_near, background[0], around.forward, near[:-1], replaced[:-1])
-    (backward,) = frame_by_frame(replace_near, background[1], around.backward, near[1:], replaced[1:])
+    forward, backward = background
+    ways = zip(forward, around.forward, near, replaced), zip(backward, around.backward, near[1:], replaced[1:])
+    in_threads(lambda pair: replace_near(*pair), chain(*ways))
     forward[around.still] = backward[around.still] = 0
     return forward, backward
 

@@ -53,17 +53,32 @@ class MaskPixels:
         return np.repeat(np.arange(len(self.offsets) - 1), np.diff(self.offsets))
 
     def index_map(self, shape: tuple[int, ...]) -> np.ndarray:
-        """int32 (T, H, W): the entry of each pixel, -1 where it is not in the list."""
+        """int32 (T, H, W): the entry of each pixel, -1 where it is not in the list.
+
+        Frames without any entry are not written, so that they take neither time nor memory: they must not be read.
+        """
         index = np.empty(shape, np.int32)
         run_in_ranges(_number, len(index), self.arrays, index)
         return index
+
+    def write(self, values: np.ndarray, masks: np.ndarray) -> None:
+        """Set these pixels of masks bool (T, H, W) to the values bool (N,)."""
+        _write(self.arrays, values, masks)
+
+
+@kernel
+def _write(mask_pixels, values, masks):  # type: ignore[no-untyped-def]
+    offsets, ys, xs = mask_pixels
+    for t in range(len(masks)):
+        for k in range(offsets[t], offsets[t + 1]):
+            masks[t, ys[k], xs[k]] = values[k]
 
 
 @kernel
 def _number(start, stop, mask_pixels, index):  # type: ignore[no-untyped-def]
     offsets, ys, xs = mask_pixels
     for t in range(start, stop):
-        for y in range(index.shape[1]):
+        for y in range(index.shape[1] if offsets[t] < offsets[t + 1] else 0):
             for x in range(index.shape[2]):
                 index[t, y, x] = -1
         for k in range(offsets[t], offsets[t + 1]):

@@ -14,8 +14,7 @@ from dataclasses import dataclass
 import cv2
 import numpy as np
 
-from vidinpaint.numerics.channels import pixels_where
-from vidinpaint.numerics.threads import copied, frame_by_frame, in_threads
+from vidinpaint.numerics.threads import in_threads
 from vidinpaint.propagation.exposure_change import Change, Motion, Thumbnail, change_between
 
 DISTANCES = (1, 3)
@@ -59,25 +58,22 @@ class Levels:
         """int64 (n,): indices of the frames that are changed."""
         return np.flatnonzero((self.gain != 1).any(1) | (self.offset != 0).any(1))
 
-    def level(self, frames: np.ndarray) -> np.ndarray:
-        """Frames float32 (T, H, W, 3) in the common exposure; the same array if no frame changes."""
-        if not len(self.changed):
-            return frames
-        lines = np.dstack([self.gain[..., None] * np.eye(3), self.offset])
-        return frame_by_frame(lambda frame, line: (cv2.transform(frame[0], line[0])[None],), frames, lines)[0]
+    def level(self, frames: np.ndarray) -> None:
+        """Bring frames float32 (T, H, W, 3) to the common exposure, in place."""
 
-    def restore(self, pixels: np.ndarray, inpainted: np.ndarray, frames: np.ndarray) -> np.ndarray:
-        """Each frame in its own exposure: inpainted pixels (bool (T, H, W)) changed back, all others from frames."""
-        if not len(self.changed):
-            return pixels
-        restored = copied(pixels)
+        def level(t: int) -> None:
+            frames[t] = cv2.transform(frames[t], np.column_stack([self.gain[t, :, None] * np.eye(3), self.offset[t]]))
+
+        in_threads(level, self.changed)
+
+    def restore(self, frames: np.ndarray) -> None:
+        """The reverse of `level`; colours are limited to [0, 1]."""
 
         def restore(t: int) -> None:
             line = np.column_stack([np.eye(3), -self.offset[t]]) / self.gain[t, :, None]
-            restored[t] = pixels_where(inpainted[t], np.clip(cv2.transform(pixels[t], line), 0, 1), frames[t])
+            np.clip(cv2.transform(frames[t], line), 0, 1, out=frames[t])
 
         in_threads(restore, self.changed)
-        return restored
 
 
 def match_exposure(small: Sequence[Thumbnail], motion: Motion) -> Levels:

@@ -7,6 +7,7 @@ from typing import NamedTuple
 import cv2
 import numpy as np
 
+from vidinpaint.core.clip import ReadPixels
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.window import Box
 from vidinpaint.numerics.laplace import push_pull
@@ -47,13 +48,13 @@ class FollowedThing(NamedTuple):
 class Greys:
     """Frames in which things are followed: uint8 (H, W), masked pixels interpolated smoothly, made when needed."""
 
-    def __init__(self, pixels: np.ndarray, masks: np.ndarray) -> None:
-        self._pixels, self._masks = pixels, masks
+    def __init__(self, frames: ReadPixels, masks: np.ndarray) -> None:
+        self._frames, self._masks = frames, masks
         self._made: dict[int, np.ndarray] = {}
 
     def __getitem__(self, t: int) -> np.ndarray:
         if t not in self._made:
-            self._made[t] = _grey(self._pixels[t], self._masks[t])
+            self._made[t] = _grey(self._frames(t, Box(0, 0, *self._masks.shape[:0:-1])), self._masks[t])
         return self._made[t]
 
     def motion(
@@ -95,13 +96,19 @@ def follow_things(greys: Greys, masks: np.ndarray, flow: FlowPair) -> Iterator[F
     passing = flow.passing_pixels(*masks.shape[1:])
     if passing is None or not passing.any():
         return
-    labels = in_threads(lambda things: cv2.connectedComponents(things.astype(np.uint8))[1], passing)
+    labels = in_threads(_labels, passing)
     for t, (label, mask) in enumerate(zip(labels, dilate(masks, TOUCHING))):
         for number in np.unique(label[mask & (label > 0)]).tolist():
             if np.count_nonzero(label == number) >= MIN_AREA:  # 0 if it was followed from an earlier frame
                 thing = _follow(greys, flow, labels, t, label == number)
                 if _is_certain(thing):
                     yield thing
+
+
+def _labels(things: np.ndarray) -> np.ndarray:
+    """The number of each connected part of bool (H, W), in as few bytes as possible."""
+    count, labels = cv2.connectedComponents(things.astype(np.uint8))
+    return np.asarray(labels.astype(np.min_scalar_type(count)))
 
 
 def _is_certain(thing: FollowedThing) -> bool:

@@ -95,4 +95,4 @@ def _propagate_part(
         measure_mismatch(pixels, hidden, mask_pixels, candidates, weights, mismatch)
     fused = fuse(candidates, weights)
     close_seams(pixels, hidden, mask_pixels, index, candidates, weights, fused, difference, flow.background)
-    unknown[index >= 0] = ~has_any(weights)
+    mask_pixels.write(~has_any(weights), unknown)

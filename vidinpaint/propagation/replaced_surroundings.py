@@ -7,6 +7,7 @@ are known there, so their difference is the step itself, and no edge of the scen
 
 import numpy as np
 
+from vidinpaint.core.clip import ReadPixels
 from vidinpaint.numerics.channels import channel_max, channel_min, per_channel, pixels_where
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.local_mean import local_mean
@@ -21,18 +22,21 @@ SIGMA = 1.4  # pixels that are averaged, so that grain does not spread either
 REACH = 12.0  # pixels over which the correction falls by a factor of e
 
 
-def meet_surroundings(pixels: np.ndarray, frames: np.ndarray, masks: np.ndarray) -> None:
+def meet_surroundings(pixels: np.ndarray, original: ReadPixels, masks: np.ndarray) -> None:
     """Correct the masked pixels, in place.
 
-    pixels, frames  float32 (T, H, W, 3) in [0, 1]: the result with all that was replaced, and the clip
-    masks           bool (T, H, W), True = what is removed
+    pixels    float32 (T, H, W, 3) in [0, 1]: the result with all that was replaced
+    original  reads the clip
+    masks     bool (T, H, W), True = what is removed
     """
 
     def meet(t: int) -> None:
         box = bounding_box(masks[t])
         if box:
-            region = (t, *box.expanded(BORDER, BORDER, *masks.shape[:0:-1]).slices)
-            pixels[region] = np.clip(pixels[region] + _correction(frames[region] - pixels[region], masks[region]), 0, 1)
+            box = box.expanded(BORDER, BORDER, *masks.shape[:0:-1])
+            region = (t, *box.slices)
+            step = original(t, box) - pixels[region]
+            pixels[region] = np.clip(pixels[region] + _correction(step, masks[region]), 0, 1)
 
     in_threads(meet, range(len(pixels)))
 

@@ -49,18 +49,17 @@ def come_and_go(masks: np.ndarray) -> bool:
     return not masks.any((1, 2)).all() and not follows_object(masks)
 
 
-def weigh_thin_parts(frames: np.ndarray, masks: np.ndarray, pixels: np.ndarray, mismatch: np.ndarray) -> np.ndarray:
+def weigh_thin_parts(pixels: np.ndarray, masks: np.ndarray, mismatch: np.ndarray) -> np.ndarray:
     """Replace, in place, pixels of thin parts by a mean of themselves and a smooth interpolation.
 
-    frames    float32 (T, H, W, 3) in [0, 1]; what is under the masks is not read
+    pixels    float32 (T, H, W, 3) in [0, 1]: the frames as inpainted so far
     masks     bool (T, H, W), True = inpaint
-    pixels    float32 (T, H, W, 3): the frames as inpainted so far
     mismatch  float32 (T, H, W): mean squared difference as in `vidinpaint.propagation.mismatch`, infinite where it was
               not measured, NaN outside of thin parts
 
-    Returns float32 (T, H, W): the weight in [0, 1] of the pixels as they were, 1 outside of thin parts.
+    Returns bool (T, H, W): where the interpolation prevails.
     """
-    thin, weight = ~np.isnan(mismatch), np.ones(mismatch.shape, np.float32)
+    thin, prevails = ~np.isnan(mismatch), np.zeros(mismatch.shape, bool)
     shift = 2 + max(int(distance_outside(mask).max()) for mask in thin[changed(thin)])  # the deepest pixel comes out
     margin = shift + NEIGHBOURHOOD
 
@@ -69,7 +68,7 @@ def weigh_thin_parts(frames: np.ndarray, masks: np.ndarray, pixels: np.ndarray, 
         if box is None:
             return
         region = (t, *box.expanded(margin, margin, *thin.shape[:0:-1]).slices)
-        part, mask, frame = thin[region], masks[region], frames[region]
+        part, mask, frame = thin[region], masks[region], pixels[region]
         tested = np.zeros_like(part)
         tested[shift:, shift:] = part[:-shift, :-shift] & ~mask[shift:, shift:]
         smooth = smooth_interpolation(frame[None], mask[None], ROUGH)[0]
@@ -77,12 +76,12 @@ def weigh_thin_parts(frames: np.ndarray, masks: np.ndarray, pixels: np.ndarray, 
         error = _mean_around(channel_mean(np.square(restored - frame)), tested, UNTESTED_ERROR, FEW)
         differs = _mean_around(mismatch[region], np.isfinite(mismatch[region]), UNTESTED_MISMATCH)
         ratio = differs / np.maximum(PREFERENCE * error, np.float32(1e-9))
-        weight[region][part] = 1 / (1 + ratio[part] ** SHARPNESS)
-        mean = smooth + per_channel(weight[region]) * (pixels[region] - smooth)
-        pixels[region] = pixels_where(part, mean, pixels[region])
+        weight = 1 / (1 + ratio**SHARPNESS)
+        pixels[region] = pixels_where(part, smooth + per_channel(weight) * (frame - smooth), frame)
+        prevails[region] = part & (weight < 0.5)
 
-    in_threads(weigh, range(len(frames)))
-    return weight
+    in_threads(weigh, range(len(pixels)))
+    return prevails
 
 
 def _mean_around(values: np.ndarray, counted: np.ndarray, otherwise: float, few: float = 1e-5) -> np.ndarray:

@@ -10,6 +10,7 @@ from functools import cached_property
 import cv2
 import numpy as np
 
+from vidinpaint.core.clip import ReadPixels
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.window import Box
 from vidinpaint.numerics.channels import channel_max
@@ -36,19 +37,19 @@ MIN_DIFFERENT = 0.1  # of its pixels; a road had up to .03
 
 
 def show_things_behind(
-    pixels: np.ndarray, masks: np.ndarray, flow: FlowPair, completed: np.ndarray, owned: slice
+    frames: ReadPixels, masks: np.ndarray, flow: FlowPair, completed: np.ndarray, owned: slice
 ) -> np.ndarray:
     """Adds to completed frames, in place, the hidden parts of what passes by; returns where, bool (t, H, W).
 
-    pixels     float32 (T, H, W, 3) RGB in [0, 1], of one exposure; masked ones are never read
+    frames     reads T of them, of one exposure; masked pixels are never read
     masks      bool (T, H, W), True = the object that is removed
     flow       between the T frames, of the background where something passes by
     completed  float32 (t, H, W, 3): the frames `owned`, with the background in place of masks and passing things
     """
-    shown, greys, hidden = np.zeros(completed.shape[:3], bool), Greys(pixels, masks), dilate(masks, FRINGE)
+    shown, greys, hidden = np.zeros(completed.shape[:3], bool), Greys(frames, masks), dilate(masks, FRINGE)
     with one_opencv_thread():
         for thing in follow_things(greys, masks, flow):
-            layer = _Layer(thing, pixels, hidden, greys)
+            layer = _Layer(thing, frames, hidden, greys)
             if layer.is_thing() and layer.stands_out(completed, owned):
                 for number, t in enumerate(range(owned.start, owned.stop)):
                     layer.complete(t, masks[t], completed[number], shown[number])
@@ -58,10 +59,10 @@ def show_things_behind(
 class _Layer:
     """A thing as the frames show it, each shifted so that it stands still: h x w pixels around it."""
 
-    def __init__(self, thing: FollowedThing, pixels: np.ndarray, hidden: np.ndarray, greys: Greys) -> None:
+    def __init__(self, thing: FollowedThing, frames: ReadPixels, hidden: np.ndarray, greys: Greys) -> None:
         self._places, self._ground = thing.places, thing.ground
         self._corner, self._shape = np.array([thing.box.x, thing.box.y]), (thing.box.height, thing.box.width)
-        self._pixels, self._hidden, self._greys = pixels, hidden, greys
+        self._frames, self._hidden, self._greys = frames, hidden, greys
         self._preferred = -1
 
     def is_thing(self) -> bool:
@@ -80,9 +81,7 @@ class _Layer:
             own = self._own_pixels(t)
             if own.any():
                 corner = self._corner + self._places[t]
-                picture, ground = (
-                    _shifted(one, corner, self._shape) for one in (self._pixels[t], background[t - owned.start])
-                )
+                picture, ground = self._picture(t, corner), _shifted(background[t - owned.start], corner, self._shape)
                 differing += int((_differs(picture, ground) & own).sum())
                 area += int(own.sum())
         return differing >= MIN_DIFFERENT * area
@@ -90,7 +89,7 @@ class _Layer:
     @cached_property
     def _own(self) -> np.ndarray:
         """bool (T, h, w): what of the thing each frame shows."""
-        return np.stack(in_threads(self._own_pixels, range(len(self._pixels))))
+        return np.stack(in_threads(self._own_pixels, range(len(self._hidden))))
 
     def complete(self, t: int, mask: np.ndarray, completed: np.ndarray, shown: np.ndarray) -> None:
         """Shows what is hidden in a frame as one other frame shows it, and what that hides as the next ones do."""
@@ -110,8 +109,16 @@ class _Layer:
 
     def _seen(self, t: int, corner: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
         """float32 (h, w, 3) and bool (h, w): what a frame shows from a corner (x, y) on, and where it does."""
-        hidden = _shifted(self._hidden[t].astype(np.uint8), corner, self._shape, 1)
-        return _shifted(self._pixels[t], corner, self._shape), hidden == 0
+        hidden = _shifted(self._hidden[t].view(np.uint8), corner, self._shape, 1)
+        return self._picture(t, corner), hidden == 0
+
+    def _picture(self, t: int, corner: np.ndarray) -> np.ndarray:
+        """float32 (h, w, 3): a frame from a corner (x, y) on; black beyond its border."""
+        (x, y), (height, width) = np.floor(corner).astype(int).tolist(), self._shape
+        read = Box(x, y, width + 1, height + 1).intersection(Box(0, 0, *self._hidden.shape[:0:-1]))
+        if read is None:
+            return np.zeros((height, width, 3), np.float32)
+        return _shifted(self._frames(t, read), corner - (read.x, read.y), self._shape)
 
     def _own_pixels(self, t: int) -> np.ndarray:
         """bool (h, w): what of the thing a frame shows."""

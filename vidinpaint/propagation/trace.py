@@ -76,8 +76,8 @@ def find_candidates(
 ) -> Candidates:
     """Trace the mask pixels; a trace ends without a result where the forward-backward error is above `threshold`.
 
-    pixels float32 (T, H, W, 3); unknown bool (T, H, W): pixels that are no sources; index int32 (T, H, W): the entry of
-    each pixel in `mask_pixels`, or -1.
+    pixels float32 (T, H, W, 3); unknown bool (T, H, W): pixels that are no sources; index: the `index_map` of
+    `mask_pixels`.
     """
     count = len(mask_pixels)
     candidates = Candidates(
@@ -120,7 +120,7 @@ def _allowed(camera: np.ndarray) -> np.ndarray:
 @kernel
 def _trace(start, stop, t, side, unknown, mask_pixels, index, ways, candidates):  # type: ignore[no-untyped-def]
     """Trace the entries start to stop, all of frame t, forward (side 0) or backward (side 1)."""
-    _, ys, xs = mask_pixels
+    offsets, ys, xs = mask_pixels
     frame, position, error, hops, _, strain = candidates
     motion, disagreement = ways.motion[side], ways.disagreement[side]
     camera, allowed = ways.camera[side], ways.allowed[side]
@@ -140,7 +140,8 @@ def _trace(start, stop, t, side, unknown, mask_pixels, index, ways, candidates):
             if hops_now > 0:
                 if (relative_x - before_x) ** 2 + (relative_y - before_y) ** 2 > allowed[pair] ** 2:
                     break
-                if _join(k, side, unknown, index[frame_now], x, y, (total, strained, hops_now), candidates):
+                so_far, is_listed = (total, strained, hops_now), offsets[frame_now] < offsets[frame_now + 1]
+                if is_listed and _join(k, side, unknown, index[frame_now], x, y, so_far, candidates):
                     break
             strained += strain_at(motion[pair], column, row, ways.step)
             x, y = x + dx, y + dy

@@ -1,16 +1,18 @@
 """Check: measures the inpainted crop, and judges whether a viewer would notice the inpainting."""
 
 from dataclasses import dataclass, replace
+from itertools import chain
 from typing import ClassVar
 
 import cv2
 import numpy as np
 
-from vidinpaint.checking.measures import changed, measure
+from vidinpaint.checking.measures import changed, measure, surroundings
 from vidinpaint.checking.place import place_in_picture
 from vidinpaint.checking.record import FrameCheck
 from vidinpaint.checking.verdict import CropCheck, judge
 from vidinpaint.core.canvas import Canvas
+from vidinpaint.core.clip import Clip
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box, Window
@@ -19,7 +21,9 @@ from vidinpaint.numerics.channels import pixels_where
 from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.numerics.resampling import resized_flow
 from vidinpaint.numerics.threads import frame_by_frame, in_threads
+from vidinpaint.video.pixels.colour import rgb_from_planes
 
+PART = 8  # frames that are measured together: they take little memory, and a mask moves little in them
 FAST_FLOW = Dis("ultrafast")
 """Estimates flow at half size: warping errors along better flow say no more (docs/checking.md)."""
 
@@ -33,17 +37,33 @@ class Check(Settings):
     name: ClassVar[str] = "check"
     phase: ClassVar[Phase] = "compute"
 
-    def __call__(self, frames: np.ndarray, mask: np.ndarray, crop: Box, finished: Canvas, window: Window) -> CropCheck:
-        crop_mask = mask[window.owned][:, *crop.slices]
-        place = _place(crop_mask, crop, *mask.shape[1:])
-        clip = frames[window.owned]
-        visible = _visible(clip, crop_mask, finished)
+    def __call__(self, clip: Clip, mask: np.ndarray, crop: Box, finished: Canvas, window: Window) -> CropCheck:
+        owned, crop_mask = clip.cut(window.start, window.stop), mask[window.owned][:, *crop.slices]
 
-        def with_change(check: FrameCheck) -> FrameCheck:
-            t = check.index - window.start
-            return replace(check, changed=changed(clip[t], visible.pixels[t], crop_mask[t]))
+        def part(start: int) -> list[FrameCheck]:
+            frames = slice(start, min(start + PART + 1, len(owned)))  # one more, with which the last is compared
+            box = surroundings(crop_mask[frames])
+            if not box:
+                return []
+            region, first = (frames, *box.slices), window.start + start
+            masks = crop_mask[region]
+            shown = rgb_from_planes(owned.cut(first, first + len(masks)), box.moved(crop.x, crop.y), masks)
+            checks = _checks(shown, masks, Canvas(finished.pixels[region], finished.source[region]), first)
+            return [check for check in checks if check.index < first + PART]
 
-        return judge(tuple(in_threads(with_change, measure(visible, window.start, _motion))), self.tolerance, place)
+        checks = tuple(chain(*in_threads(part, range(0, len(owned), PART))))
+        return judge(checks, self.tolerance, _place(crop_mask, crop, *mask.shape[1:]))
+
+
+def _checks(frames: np.ndarray, masks: np.ndarray, finished: Canvas, first: int) -> list[FrameCheck]:
+    """Of some frames of the clip, float32 (T, h, w, 3); first: the index of the first of them."""
+    visible = _visible(frames, masks, finished)
+
+    def with_change(check: FrameCheck) -> FrameCheck:
+        t = check.index - first
+        return replace(check, changed=changed(frames[t], visible.pixels[t], masks[t]))
+
+    return list(map(with_change, measure(visible, first, _motion)))
 
 
 def _place(crop_mask: np.ndarray, crop: Box, height: int, width: int) -> str:

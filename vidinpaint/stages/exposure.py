@@ -1,13 +1,15 @@
-"""MatchExposure and CompensateExposure: bring the frames of a window to one exposure before pixels are propagated."""
+"""MatchExposure, CompensateExposure and RestoreExposure: the frames of a window have one exposure while inpainted."""
 
 from dataclasses import dataclass
 from typing import ClassVar
 
 import numpy as np
 
+from vidinpaint.core.canvas import Canvas
 from vidinpaint.core.clip import Clip
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import Settings, setting
+from vidinpaint.core.window import Window
 from vidinpaint.flow.dis import Dis
 from vidinpaint.numerics.threads import in_threads, one_opencv_thread
 from vidinpaint.propagation.exposure import Levels, match_exposure
@@ -37,10 +39,25 @@ def exposure_of(clip: Clip, masks: np.ndarray) -> Levels:
 
 @dataclass(frozen=True)
 class CompensateExposure:
-    """Brings all frames to one exposure; `Finish` returns the inpainted pixels to the exposure of their frame."""
+    """Brings all frames to one exposure."""
 
     name: ClassVar[str] = "compensate_exposure"
     phase: ClassVar[Phase] = "compute"
+    changes: ClassVar[str] = "frames"
 
     def __call__(self, frames: np.ndarray, exposure: Levels) -> np.ndarray:
-        return exposure.level(frames)
+        exposure.level(frames)
+        return frames
+
+
+@dataclass(frozen=True)
+class RestoreExposure:
+    """Returns every frame to its own exposure."""
+
+    name: ClassVar[str] = "restore_exposure"
+    phase: ClassVar[Phase] = "compute"
+    changes: ClassVar[str] = "whole"
+
+    def __call__(self, window: Window, exposure: Levels, whole: Canvas) -> Canvas:
+        exposure.cut(window.owned).restore(whole.pixels)
+        return whole

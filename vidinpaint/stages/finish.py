@@ -1,9 +1,7 @@
-"""Finish and AddGrain: give inpainted pixels the exposure of their frame and the grain of the clip."""
+"""Finish and AddGrain: give inpainted pixels the grain of the clip, and close borders."""
 
 from dataclasses import dataclass
 from typing import ClassVar
-
-import numpy as np
 
 from vidinpaint.core.canvas import Canvas
 from vidinpaint.core.flow_pair import FlowPair
@@ -11,7 +9,6 @@ from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box, Window
 from vidinpaint.propagation.borders import close_borders
-from vidinpaint.propagation.exposure import Levels
 from vidinpaint.propagation.grain import add_grain
 
 
@@ -30,7 +27,7 @@ class AddGrain(Settings):
 
 @dataclass(frozen=True)
 class Finish(AddGrain):
-    """Returns inpainted pixels to the exposure of their frame, closes borders, and adds grain where nothing moves."""
+    """Closes borders, and adds grain where nothing moves."""
 
     border: float = setting(
         0.0,
@@ -39,10 +36,6 @@ class Finish(AddGrain):
         low=0, high=500, unit="pixels",
     )  # fmt: skip
 
-    def __call__(  # type: ignore[override]
-        self, crop: Box, window: Window, frames: np.ndarray, exposure: Levels, flow: FlowPair, inpainted: Canvas
-    ) -> Canvas:
-        owned, is_inpainted = window.owned, inpainted.inpainted
-        pixels = exposure.cut(owned).restore(inpainted.pixels, is_inpainted, frames[owned])
-        restored = close_borders(Canvas(pixels, inpainted.source, doubted=inpainted.doubted), self.border)
-        return add_grain(restored, window.start, (crop.y, crop.x), self.grain, self.seed, flow.cut(owned))
+    def __call__(self, crop: Box, window: Window, flow: FlowPair, inpainted: Canvas) -> Canvas:  # type: ignore[override]
+        closed = close_borders(inpainted, self.border)
+        return add_grain(closed, window.start, (crop.y, crop.x), self.grain, self.seed, flow.cut(window.owned))

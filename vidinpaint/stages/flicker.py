@@ -1,7 +1,9 @@
 """ReduceFlicker: evens out what the inpainted pixels do from one frame to the next."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import ClassVar
+
+import numpy as np
 
 from vidinpaint.checking.moving_texture import is_moving_texture
 from vidinpaint.core.canvas import Canvas
@@ -10,7 +12,6 @@ from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Window
 from vidinpaint.flow.dis import Dis
-from vidinpaint.numerics.threads import copied
 from vidinpaint.propagation.flicker import reduce_flicker
 from vidinpaint.propagation.thin_parts import come_and_go
 
@@ -25,13 +26,14 @@ class ReduceFlicker(Settings):
     on: bool = setting(True, "Whether inpainted pixels that jump from frame to frame are evened out.")
     name: ClassVar[str] = "flicker"
     phase: ClassVar[Phase] = "compute"
+    changes: ClassVar[str] = "background"
 
-    def __call__(self, at_rest: Canvas, flow: FlowPair, window: Window, background: Canvas) -> Canvas:
-        if not self.on or flow.static.all() or come_and_go(at_rest.inpainted):
+    def __call__(
+        self, crop_mask: np.ndarray, moving: np.ndarray, flow: FlowPair, window: Window, background: Canvas
+    ) -> Canvas:
+        if not self.on or flow.static.all() or come_and_go(crop_mask):
             return background
-        inpainted = at_rest.unfilled[window.owned]
-        if is_moving_texture(background.pixels, inpainted, flow, Dis().between):
-            return background
-        pixels = copied(background.pixels)
-        reduce_flicker(pixels, inpainted, flow.cut(window.owned))
-        return replace(background, pixels=pixels)
+        inpainted = moving[window.owned]
+        if not is_moving_texture(background.pixels, inpainted, flow, Dis().between):
+            reduce_flicker(background.pixels, inpainted, flow.cut(window.owned))
+        return background

@@ -15,8 +15,7 @@ from vidinpaint.core.settings import setting
 from vidinpaint.core.window import Box, Plan, Window
 from vidinpaint.flow.dis import Dis
 from vidinpaint.inpainters.interface import VideoInpainter, inpaint_frames
-from vidinpaint.numerics.laplace import smooth_interpolation
-from vidinpaint.numerics.threads import copied
+from vidinpaint.numerics.laplace import interpolate_in_place
 from vidinpaint.propagation.synthesise import InpaintImage, synthesise_remaining
 from vidinpaint.propagation.thin_parts import come_and_go
 from vidinpaint.reference_frames.alignment import ShotFrame
@@ -56,6 +55,7 @@ class Inpaint(UsesInpainters):
     remainder_method: str = setting(SMOOTH, "Inpainter for the few pixels that remain, frame by frame.")
     name: ClassVar[str] = "inpaint"
     phase: ClassVar[Phase] = "compute"
+    changes: ClassVar[str] = "propagated"
 
     def __post_init__(self) -> None:
         super().__post_init__()
@@ -81,8 +81,8 @@ class Inpaint(UsesInpainters):
         unknown = propagated.unfilled
         is_thin = propagated.mismatch is not None and not np.isnan(propagated.mismatch[unknown]).any()
         if is_thin and come_and_go(mask[:, *crop.slices]):
-            smooth = smooth_interpolation(propagated.pixels, unknown)
-            return replace(propagated.synthesised(smooth), mismatch=propagated.mismatch)
+            interpolate_in_place(propagated.pixels, unknown)
+            return replace(propagated.synthesised(propagated.pixels), mismatch=propagated.mismatch)
         inpainted = np.count_nonzero(propagated.inpainted)
         many = np.count_nonzero(unknown) > (MIN_UNFILLED_THIN if is_thin else MIN_UNFILLED) * inpainted
         owned = clip.cut(window.start, window.stop)
@@ -94,12 +94,10 @@ class Inpaint(UsesInpainters):
         key_frames = _KeyFrames(owned, mask[window.owned], crop, references, synthesise)
         is_smooth = self.remainder_method == SMOOTH and SMOOTH not in self.options  # then all frames are done at once
         remainder = None if is_smooth else image_synthesis(self.remainder_method, self.options, 1.0)
-        preference = key_frames.preference()  # completes the reference frames, before the copies take memory, too
-        pixels = copied(propagated.pixels)
-        mismatch, strain = (None if each is None else each.copy() for each in (propagated.mismatch, propagated.strain))
+        pixels, mismatch = propagated.pixels, propagated.mismatch
         origin = synthesise_remaining(
-            pixels, unknown, flow.cut(window.owned), key_frames, remainder, mismatch, propagated.doubted, preference,
-            strain,
+            pixels, unknown, flow.cut(window.owned), key_frames, remainder, mismatch, propagated.doubted,
+            key_frames.preference(), propagated.strain,
         )  # fmt: skip
         source = propagated.source_with(Source.SYNTHESISED, propagated.unfilled)
         for key, key_source in key_frames.sources.items():

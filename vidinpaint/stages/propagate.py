@@ -10,12 +10,9 @@ from vidinpaint.core.clip import Clip
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.window import Window
-from vidinpaint.numerics.threads import copied
 from vidinpaint.propagation.propagate import LENIENT, propagate, propagate_once
 from vidinpaint.propagation.stains import stained
 from vidinpaint.propagation.thin_parts import come_and_go, thin_parts
-
-MOSTLY_OWNED = 0.7  # share of the frames from which on a copy of them would take more memory than it frees
 
 
 @dataclass(frozen=True)
@@ -28,27 +25,26 @@ class Propagate:
 
     name: ClassVar[str] = "propagate"
     phase: ClassVar[Phase] = "compute"
+    changes: ClassVar[str] = "at_rest"
 
-    def __call__(self, clip: Clip, at_rest: Canvas, flow: FlowPair, window: Window) -> Canvas:
-        crop_mask = at_rest.unfilled
-        pixels, unknown = copied(at_rest.pixels), crop_mask.copy()
-        owned, doubted = window.owned, flow.passing_pixels(*crop_mask.shape[1:])
+    def __call__(self, clip: Clip, at_rest: Canvas, moving: np.ndarray, flow: FlowPair, window: Window) -> Canvas:
+        pixels, unknown = at_rest.pixels, moving.copy()
+        owned, doubted = window.owned, flow.passing_pixels(*moving.shape[1:])
         if flow.background:
-            unknown |= stained(at_rest.pixels, crop_mask, flow)
+            unknown |= stained(pixels, moving, flow)
         if doubted is not None:
             unknown |= doubted  # so that the background is synthesised from the background beside it
-        thin = thin_parts(crop_mask[owned], clip.height)
+        thin = thin_parts(moving[owned], clip.height)
         mismatch = strain = None
         if thin.any():
-            mismatch = np.full(crop_mask.shape, np.nan, np.float32)
+            mismatch = np.full(moving.shape, np.nan, np.float32)
             mismatch[owned][thin] = np.inf
-        if np.array_equal(thin, crop_mask[owned]) and come_and_go(crop_mask):
+        if np.array_equal(thin, moving[owned]) and come_and_go(moving):
             # the mismatch tells how far to trust each pixel, so that one round is enough
             propagate_once(pixels, unknown, flow, LENIENT, owned, mismatch=mismatch)
         else:
             strain = propagate(pixels, unknown, flow, owned, mismatch)
-        source = at_rest.source_with(Source.PROPAGATED, crop_mask)[owned]
-        source[unknown[owned] & crop_mask[owned]] = Source.UNFILLED
+        source = at_rest.source[owned]
+        source[moving[owned] & ~unknown[owned]] = Source.PROPAGATED
         mismatch, doubted, strain = (None if each is None else each[owned] for each in (mismatch, doubted, strain))
-        is_most = len(source) > MOSTLY_OWNED * len(pixels)
-        return Canvas(pixels[owned] if is_most else pixels[owned].copy(), source, mismatch, doubted, strain)
+        return Canvas(pixels[owned], source, mismatch, doubted, strain)

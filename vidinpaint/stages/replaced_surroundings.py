@@ -1,13 +1,15 @@
 """MeetSurroundings: no step remains where pixels beside the mask were replaced, but are not written."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import ClassVar
 
+import numpy as np
+
 from vidinpaint.core.canvas import Canvas
+from vidinpaint.core.clip import ReadPixels
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.window import Window
-from vidinpaint.numerics.threads import copied
 from vidinpaint.propagation.replaced_surroundings import meet_surroundings
 
 
@@ -17,10 +19,12 @@ class MeetSurroundings:
 
     name: ClassVar[str] = "surroundings"
     phase: ClassVar[Phase] = "compute"
+    changes: ClassVar[str] = "steady"
 
-    def __call__(self, at_rest: Canvas, flow: FlowPair, window: Window, steady: Canvas) -> Canvas:
-        if not flow.background:
-            return steady
-        pixels = copied(steady.pixels)
-        meet_surroundings(pixels, at_rest.pixels[window.owned], at_rest.inpainted[window.owned])
-        return replace(steady, pixels=pixels)
+    def __call__(
+        self, original: ReadPixels, crop_mask: np.ndarray, flow: FlowPair, window: Window, steady: Canvas
+    ) -> Canvas:
+        owned = window.owned
+        if flow.background:
+            meet_surroundings(steady.pixels, lambda t, box: original(owned.start + t, box), crop_mask[owned])
+        return steady

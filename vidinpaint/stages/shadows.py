@@ -14,7 +14,7 @@ from vidinpaint.core.window import Box, Window
 from vidinpaint.flow.estimate import background_flow, flow_around, passing_by
 from vidinpaint.flow.masked_dis import MaskedDis
 from vidinpaint.masks.fit import MaskFit
-from vidinpaint.numerics.channels import channel_min, pixels_where
+from vidinpaint.numerics.channels import channel_min, per_channel, pixels_where
 from vidinpaint.numerics.morphology import dilate, without_pinholes
 from vidinpaint.numerics.threads import frame_by_frame, in_threads, one_opencv_thread
 from vidinpaint.propagation.exposure import Levels
@@ -86,7 +86,8 @@ class FindShadows(Settings):
         with one_opencv_thread():
             small = in_threads(lambda t: downscaled_rgb(clip, t, object_mask[t], size), range(len(clip)))
             exposure = exposure_of(clip, object_mask)
-            frames = exposure.level(np.stack([pixels for pixels, _ in small]))
+            frames = np.stack([pixels for pixels, _ in small])
+            exposure.level(frames)
             masks = np.stack([share < ALL_KNOWN for _, share in small])
             found, gain = _found(frames, masks, round(self.reach * size[1]), has_shadow, ground_only, mask_fit.tracked)
         if gain is None:
@@ -127,13 +128,16 @@ class LiftShadow:
         if shadows.gain is None:
             return with_grain
         objects, gains = shadows.opaque[window.owned][:, *crop.slices], shadows.gain[window.owned]
-        frames = rgb_from_planes(clip.cut(window.start, window.stop), crop, objects)
-        for frame, gain in zip(frames, gains):
-            np.minimum(frame / cv2.resize(gain, (clip.width, clip.height))[crop.slices], 1, out=frame)
-        ground = with_grain.inpainted & ~objects
-        share = lifted_share(frames, with_grain.pixels, ground, objects, clip.width / gains.shape[2])
-        pixels = with_grain.pixels + share[..., None] * (frames - with_grain.pixels)
-        source = with_grain.source_with(Source.UNBLENDED, share > 0.5)
+        pixels, source = rgb_from_planes(clip.cut(window.start, window.stop), crop, objects), with_grain.source.copy()
+
+        def lift(t: int) -> None:
+            gain, inpainted = cv2.resize(gains[t], (clip.width, clip.height))[crop.slices], with_grain.pixels[t]
+            lifted, ground = np.minimum(pixels[t] / gain, 1), source[t].astype(bool) & ~objects[t]
+            share = lifted_share(lifted, inpainted, ground, objects[t], clip.width / gains.shape[2])
+            pixels[t] = inpainted + per_channel(share) * (lifted - inpainted)
+            source[t][share > 0.5] = Source.UNBLENDED
+
+        in_threads(lift, range(len(pixels)))
         return replace(with_grain, pixels=pixels, source=source)
 
 

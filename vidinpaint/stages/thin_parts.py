@@ -3,10 +3,11 @@
 from dataclasses import dataclass
 from typing import ClassVar
 
+import numpy as np
+
 from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.window import Window
-from vidinpaint.numerics.threads import copied
 from vidinpaint.propagation.thin_parts import weigh_thin_parts
 
 
@@ -16,11 +17,10 @@ class WeighThinParts:
 
     name: ClassVar[str] = "thin_parts"
     phase: ClassVar[Phase] = "compute"
+    changes: ClassVar[str] = "completed"
 
-    def __call__(self, at_rest: Canvas, window: Window, completed: Canvas) -> Canvas:
+    def __call__(self, moving: np.ndarray, window: Window, completed: Canvas) -> Canvas:
         if completed.mismatch is None:
             return completed
-        frames, masks = at_rest.pixels[window.owned], at_rest.unfilled[window.owned]
-        pixels = copied(completed.pixels)
-        weight = weigh_thin_parts(frames, masks, pixels, completed.mismatch)
-        return Canvas(pixels, completed.source_with(Source.SYNTHESISED, weight < 0.5))
+        smooth = weigh_thin_parts(completed.pixels, moving[window.owned], completed.mismatch)
+        return Canvas(completed.pixels, completed.source_with(Source.SYNTHESISED, smooth))

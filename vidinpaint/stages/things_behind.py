@@ -3,11 +3,13 @@
 from dataclasses import dataclass
 from typing import ClassVar
 
+import numpy as np
+
 from vidinpaint.core.canvas import Canvas, Source
+from vidinpaint.core.clip import ReadPixels
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.window import Window
-from vidinpaint.numerics.threads import copied
 from vidinpaint.propagation.things_behind import show_things_behind
 
 
@@ -17,15 +19,14 @@ class ShowThingsBehind:
 
     name: ClassVar[str] = "things_behind"
     phase: ClassVar[Phase] = "compute"
+    changes: ClassVar[str] = "seamless"
 
-    def __call__(self, at_rest: Canvas, flow: FlowPair, window: Window, seamless: Canvas) -> Canvas:
-        passing = flow.passing_pixels(*at_rest.source.shape[1:])
+    def __call__(
+        self, original: ReadPixels, crop_mask: np.ndarray, flow: FlowPair, window: Window, seamless: Canvas
+    ) -> Canvas:
+        passing = flow.passing_pixels(*crop_mask.shape[1:])
         if passing is None or not passing.any():
             return seamless
-        pixels, masks = copied(seamless.pixels), at_rest.inpainted
-        shown = show_things_behind(at_rest.pixels, masks, flow, pixels, window.owned)
-        return Canvas(
-            pixels,
-            seamless.source_with(Source.PROPAGATED, shown),
-            doubted=shown | passing[window.owned],
-        )
+        shown = show_things_behind(original, crop_mask, flow, seamless.pixels, window.owned)
+        source = seamless.source_with(Source.PROPAGATED, shown)
+        return Canvas(seamless.pixels, source, doubted=shown | passing[window.owned])

@@ -114,12 +114,14 @@ class FuseUnblended:
 
     name: ClassVar[str] = "fuse_unblended"
     phase: ClassVar[Phase] = "compute"
+    changes: ClassVar[str] = "unblended"
 
     def __call__(
         self, unblended: Unblended, crop_mask: np.ndarray, exposure: Levels, synthesised: Canvas, window: Window
     ) -> Canvas:
         owned = window.owned
-        pixels, deviation = exposure.cut(owned).level(unblended.pixels[owned]), unblended.deviation[owned]
+        pixels, deviation = unblended.pixels[owned], unblended.deviation[owned]
+        exposure.cut(owned).level(pixels)
         fused, weight = fuse(synthesised.pixels, pixels, deviation, crop_mask[owned])
         known = (deviation > 0) & ~crop_mask[owned]
         source = synthesised.source_with(Source.UNBLENDED, known | (weight > 0.5))

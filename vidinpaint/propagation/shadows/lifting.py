@@ -9,7 +9,6 @@ import numpy as np
 
 from vidinpaint.numerics.channels import channel_max
 from vidinpaint.numerics.morphology import distance_outside
-from vidinpaint.numerics.threads import in_threads
 
 AROUND = 5.0  # small pixels; standard deviation of the neighbourhood that is compared
 ALIKE, UNLIKE = 0.012, 0.03  # mean difference there, of 1, beyond what an error of the gain explains
@@ -20,20 +19,16 @@ FADE = 2.0  # small pixels beside the object, over which its own colours fade
 def lifted_share(
     lifted: np.ndarray, inpainted: np.ndarray, ground: np.ndarray, objects: np.ndarray, scale: float
 ) -> np.ndarray:
-    """float32 (T, H, W), 0 to 1: how much the lifted frames count; 0 beside the ground.
+    """float32 (H, W), 0 to 1: how much the lifted frame counts; 0 beside the ground.
 
-    lifted, inpainted  float32 (T, H, W, 3) RGB in [0, 1]
-    ground, objects    bool (T, H, W): where both show the ground, and where only the inpainted frames do
+    lifted, inpainted  float32 (H, W, 3) RGB in [0, 1]
+    ground, objects    bool (H, W): where both show the ground, and where only the inpainted frame does
     scale              pixels for each of the small pixels for which the gain was estimated
     """
-
-    def share(t: int) -> np.ndarray:
-        difference = channel_max(cv2.absdiff(lifted[t], inpainted[t]) - np.float32(GAIN_ERROR) * lifted[t])
-        compared = ground[t].astype(np.float32)
-        total, count = (
-            cv2.GaussianBlur(each * compared, (0, 0), AROUND * scale) for each in (np.maximum(difference, 0), 1)
-        )
-        unlike = np.clip((total / np.maximum(count, 1e-3) - ALIKE) / (UNLIKE - ALIKE), 0, 1)
-        return np.asarray(unlike * compared * np.minimum(distance_outside(~objects[t]) / (FADE * scale), 1))
-
-    return np.stack(in_threads(share, range(len(lifted))))
+    difference = channel_max(cv2.absdiff(lifted, inpainted) - np.float32(GAIN_ERROR) * lifted)
+    compared = ground.astype(np.float32)
+    total, count = (
+        cv2.GaussianBlur(each * compared, (0, 0), AROUND * scale) for each in (np.maximum(difference, 0), 1)
+    )
+    unlike = np.clip((total / np.maximum(count, 1e-3) - ALIKE) / (UNLIKE - ALIKE), 0, 1)
+    return np.asarray(unlike * compared * np.minimum(distance_outside(~objects) / (FADE * scale), 1))

@@ -4,7 +4,8 @@ import numpy as np
 import pytest
 
 from tests.scenes import box_masks, pan, texture
-from vidinpaint.checking.measures import DETAIL_FLOOR, MAX_STEP, STEP_FLOOR, measure
+from vidinpaint.checking import measures
+from vidinpaint.checking.measures import DETAIL_FLOOR, MAX_STEP, STEP_FLOOR, Motion
 from vidinpaint.checking.record import FrameCheck
 from vidinpaint.checking.verdict import average
 from vidinpaint.core.canvas import Canvas, Source
@@ -21,6 +22,10 @@ def canvas(levels: np.ndarray, source: int = Source.PROPAGATED) -> Canvas:
     pixels = np.repeat(levels[..., None] / 255, 3, -1).astype(np.float32)
     masks = box_masks(*levels.shape, BOX)
     return Canvas(pixels, np.where(masks, np.uint8(source), np.uint8(0)))
+
+
+def measure(canvas: Canvas, first: int, motion: Motion) -> tuple[FrameCheck, ...]:
+    return measures.measure(canvas.pixels.mean(-1), canvas.source, first, motion)
 
 
 def measured(levels: np.ndarray) -> tuple[FrameCheck, ...]:

@@ -30,7 +30,7 @@ def box(zoom: int = 1) -> np.ndarray:
 def test_a_pattern_goes_on_also_in_perspective_and_under_large_masks(perspective: float, zoom: int, least: int) -> None:
     truth, mask = facade(perspective, zoom), box(zoom)
     smooth = push_pull(truth, ~mask)
-    result = with_repeats(smooth, mask)
+    result = with_repeats(lambda: smooth, np.where(mask[..., None], np.float32(np.nan), smooth), mask)
     assert psnr(smooth, truth, mask) < least - 5 < least < psnr(result, truth, mask)
     assert np.array_equal(result[~mask], truth[~mask])
 
@@ -38,14 +38,14 @@ def test_a_pattern_goes_on_also_in_perspective_and_under_large_masks(perspective
 @pytest.mark.parametrize("picture", [texture(HEIGHT, WIDTH), np.full((HEIGHT, WIDTH, 3), 0.5, np.float32)])
 def test_without_a_pattern_nothing_changes(picture: np.ndarray) -> None:
     smooth = push_pull(picture, ~box())
-    assert np.array_equal(with_repeats(smooth, box()), smooth)
+    assert np.array_equal(with_repeats(lambda: smooth, smooth, box()), smooth)
 
 
 @pytest.mark.parametrize("known", [0, 1, 30])
 def test_little_or_nothing_may_be_known(known: int) -> None:
     mask = np.ones((HEIGHT, WIDTH), bool)
     mask[:, :known] = False
-    assert np.isfinite(with_repeats(facade(), mask)).all()
+    assert np.isfinite(with_repeats(facade, facade(), mask)).all()
 
 
 @pytest.mark.parametrize("curation", [False, True])

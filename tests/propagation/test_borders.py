@@ -30,7 +30,7 @@ def test_a_seam_over_texture_goes_and_the_result_is_nearer_to_the_truth() -> Non
     closed = close_borders(canvas(wrong, masks), 1e6)
     assert psnr(closed.pixels, truth, masks) > psnr(wrong, truth, masks) + 6
     assert np.array_equal(closed.pixels[~masks], truth[~masks])
-    before, after = (measure(one, 0, lambda a, b: a)[0].seam for one in (canvas(wrong, masks), closed))
+    before, after = (measure(one.mean(-1), closed.source, 0, lambda a, b: a)[0].seam for one in (wrong, closed.pixels))
     assert before is not None
     assert after is not None
     assert after < 1.1 < before

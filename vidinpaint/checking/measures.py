@@ -15,7 +15,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.checking.record import FrameCheck
-from vidinpaint.core.canvas import Canvas, Source
+from vidinpaint.core.canvas import Source
 from vidinpaint.core.window import Box
 from vidinpaint.numerics.kernels import kernel
 from vidinpaint.numerics.morphology import bounding_box
@@ -40,20 +40,18 @@ Mean = float | None
 RING_KERNEL = cv2.getStructuringElement(cv2.MORPH_RECT, (2 * RING + 1, 2 * RING + 1))
 
 
-def measure(canvas: Canvas, first: int, motion: Motion) -> tuple[FrameCheck, ...]:
-    """The frames of a finished crop that have inpainted pixels; `first` is the index of the canvas' frame 0.
+def measure(luma: np.ndarray, source: np.ndarray, first: int, motion: Motion) -> tuple[FrameCheck, ...]:
+    """The frames of a finished crop that have inpainted pixels; `first` is the index of the crop's frame 0.
 
-    Temporal measures compare a frame with the next one; the last frame has none.
+    luma float32 (T, h, w) in [0, 1]; source uint8 (T, h, w), values of `Source`. Temporal measures compare a frame with
+    the next one; the last frame has none.
     """
-    inpainted = canvas.inpainted
-    box = surroundings(inpainted)
-    if not box:
-        return ()
-    pixels, source, inpainted = (values[:, *box.slices] for values in (canvas.pixels, canvas.source, inpainted))
+    inpainted = source.astype(bool)
+    frames = list(map(_Frame, luma, inpainted))
 
     def check(t: int) -> FrameCheck:
-        frame = _Frame(pixels[t], inpainted[t])
-        temporal = _temporal(frame, _Frame(pixels[t + 1], inpainted[t + 1]), motion) if t + 1 < len(pixels) else {}
+        frame = frames[t]
+        temporal = _temporal(frame, frames[t + 1], motion) if t + 1 < len(frames) else {}
         count, shares = int(np.count_nonzero(inpainted[t])), _shares(source[t])
         invented = _invented(frame, source[t] == Source.SYNTHESISED.value)
         return FrameCheck(first + t, count, shares, **temporal, **_spatial(frame), invented=invented)
@@ -73,8 +71,8 @@ def changed(clip: np.ndarray, result: np.ndarray, inpainted: np.ndarray) -> floa
 class _Frame:
     """One frame: grey float32 (h, w) 0..255, and zone uint8 (h, w): 0 elsewhere, 1 ring, 2 inpainted."""
 
-    def __init__(self, pixels: np.ndarray, inpainted: np.ndarray) -> None:
-        self.grey = cv2.cvtColor(pixels, cv2.COLOR_RGB2GRAY) * np.float32(255)
+    def __init__(self, luma: np.ndarray, inpainted: np.ndarray) -> None:
+        self.grey = luma * np.float32(255)
         inside = inpainted.astype(np.uint8)
         self.zone = cv2.dilate(inside, RING_KERNEL) + inside
 

@@ -6,6 +6,9 @@ nothing itself. It was trained on masks imposed on photos (`benchmarks/train_cur
 Inpainting at Modern Camera Resolution by Guided PatchMatch with Auto-Curation, section 3, which chooses whole pictures.
 """
 
+from functools import lru_cache
+from threading import get_ident
+
 import cv2
 import numpy as np
 
@@ -43,9 +46,15 @@ def curated(inpainted: np.ndarray, mask: np.ndarray, lines: np.ndarray | None = 
         patches = np.ascontiguousarray(inpainted[region])
         given = candidates(patches, inside, None if lines is None else lines[region])
         with one_opencv_thread():
-            weighed = TiledNetwork(CURATION, "our network for curation", CHANNELS, 3)(given)
+            weighed = _network(get_ident())(given)
         result[region][inside] = np.clip((patches + _limited(weighed - patches, patches, inside))[inside], 0, 1)
     return result
+
+
+@lru_cache(4)
+def _network(thread: int) -> TiledNetwork:
+    """One for each thread: loading it takes nearly as long as a call."""
+    return TiledNetwork(CURATION, "our network for curation", CHANNELS, 3)
 
 
 def _limited(change: np.ndarray, patches: np.ndarray, mask: np.ndarray) -> np.ndarray:

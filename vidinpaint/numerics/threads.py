@@ -1,5 +1,6 @@
-"""`in_threads` calls a function for many items at once, `frame_by_frame` for the frames of arrays; `made_ahead` makes
-items before they are asked for; `one_opencv_thread` makes OpenCV leave threads to the caller.
+"""`in_threads` calls a function for many items at once, `frame_by_frame` for the frames of arrays; `alongside` computes
+one result meanwhile; `made_ahead` makes items before they are asked for; `one_opencv_thread` makes OpenCV leave threads
+to the caller.
 
 The threads are kept, since starting them would take longer than most calls do, of which a clip needs tens of thousands.
 The calling thread works, too, and waits only for calls that have begun: so they may be nested.
@@ -60,6 +61,30 @@ def copied(frames: np.ndarray) -> np.ndarray:
     copy, parts = np.empty(frames.shape, frames.dtype), numba.get_num_threads()
     shared_out(lambda two: np.copyto(*two), zip(np.array_split(copy, parts), np.array_split(frames, parts)))
     return copy
+
+
+@contextmanager
+def alongside(function: Callable[[], _Result]) -> Iterator[Callable[[], _Result]]:
+    """Calls the function in another thread while the context runs; gives a function that waits for its result.
+
+    With one thread, or if no other has begun by then, the caller computes it. OpenCV has one thread for all inside.
+    """
+    threads = numba.get_num_threads()
+
+    def compute() -> _Result:
+        numba.set_num_threads(1)  # the caller keeps the others busy
+        return function()
+
+    with one_opencv_thread():
+        if threads == 1:
+            yield function
+            return
+        other = _pool(os.getpid()).submit(compute)
+        try:
+            yield lambda: function() if other.cancel() else other.result()
+        finally:
+            if not other.cancel():
+                wait([other])
 
 
 def made_ahead(items: Iterator[_Item], count: int) -> Iterator[_Item]:

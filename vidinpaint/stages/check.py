@@ -17,11 +17,10 @@ from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box, Window
 from vidinpaint.flow.dis import Dis
-from vidinpaint.numerics.channels import pixels_where
 from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.numerics.resampling import resized_flow
-from vidinpaint.numerics.threads import frame_by_frame, in_threads
-from vidinpaint.video.pixels.colour import rgb_from_planes
+from vidinpaint.numerics.threads import in_threads
+from vidinpaint.video.pixels.colour import luma_from_planes, luma_of, rgb_from_planes
 
 PART = 8  # frames that are measured together: they take little memory, and a mask moves little in them
 FAST_FLOW = Dis("ultrafast")
@@ -41,46 +40,36 @@ class Check(Settings):
         owned, crop_mask = clip.cut(window.start, window.stop), mask[window.owned][:, *crop.slices]
 
         def part(start: int) -> list[FrameCheck]:
-            frames = slice(start, min(start + PART + 1, len(owned)))  # one more, with which the last is compared
+            frames, first = slice(start, start + PART + 1), window.start + start  # the last is compared with one more
             box = surroundings(crop_mask[frames])
             if not box:
                 return []
-            region, first = (frames, *box.slices), window.start + start
-            masks = crop_mask[region]
-            shown = rgb_from_planes(owned.cut(first, first + len(masks)), box.moved(crop.x, crop.y), masks)
-            checks = _checks(shown, masks, Canvas(finished.pixels[region], finished.source[region]), first)
+            region = (frames, *box.slices)
+            canvas, shown = Canvas(finished.pixels[region], finished.source[region]), owned.cut(first, first + PART + 1)
+            checks = _checks(shown, box.moved(crop.x, crop.y), crop_mask[region], canvas)
             return [check for check in checks if check.index < first + PART]
 
         checks = tuple(chain(*in_threads(part, range(0, len(owned), PART))))
         return judge(checks, self.tolerance, _place(crop_mask, crop, *mask.shape[1:]))
 
 
-def _checks(frames: np.ndarray, masks: np.ndarray, finished: Canvas, first: int) -> list[FrameCheck]:
-    """Of some frames of the clip, float32 (T, h, w, 3); first: the index of the first of them."""
-    visible = _visible(frames, masks, finished)
-
-    def with_change(check: FrameCheck) -> FrameCheck:
-        t = check.index - first
-        return replace(check, changed=changed(frames[t], visible.pixels[t], masks[t]))
-
-    return list(map(with_change, measure(visible, first, _motion)))
+def _checks(clip: Clip, box: Box, masks: np.ndarray, finished: Canvas) -> list[FrameCheck]:
+    """Of a box of some frames as viewers will see it: the clip outside the masks, even where more was inpainted."""
+    luma = luma_from_planes(clip, box)
+    for visible, mask, pixels in zip(luma, masks, finished.pixels):
+        np.copyto(visible, luma_of(pixels, clip.colour), where=mask)
+    checks = list(measure(luma, finished.source * masks, clip.first, _motion))
+    if checks:  # one frame tells enough of this
+        t = checks[0].index - clip.first
+        before = rgb_from_planes(clip.cut(clip.first + t, clip.first + t + 1), box)[0]
+        checks[0] = replace(checks[0], changed=changed(before, finished.pixels[t], masks[t]))
+    return checks
 
 
 def _place(crop_mask: np.ndarray, crop: Box, height: int, width: int) -> str:
     """Where in the picture the mask of a crop is, over all its frames; empty without a mask."""
     box = bounding_box(np.logical_or.reduce(crop_mask))
     return place_in_picture(replace(box, x=crop.x + box.x, y=crop.y + box.y), width, height) if box else ""
-
-
-def _visible(frames: np.ndarray, mask: np.ndarray, finished: Canvas) -> Canvas:
-    """The canvas as viewers will see it: original pixels outside the mask, even where more was inpainted."""
-
-    def seen(
-        frame: np.ndarray, inside: np.ndarray, pixels: np.ndarray, source: np.ndarray
-    ) -> tuple[np.ndarray, np.ndarray]:
-        return pixels_where(inside, pixels.astype(frame.dtype, copy=False), frame), source * inside
-
-    return Canvas(*frame_by_frame(seen, frames, mask, finished.pixels, finished.source))
 
 
 def _motion(frame: np.ndarray, following: np.ndarray) -> np.ndarray:

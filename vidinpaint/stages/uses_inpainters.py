@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from functools import partial
 from typing import Any
 
 import numpy as np
@@ -70,8 +71,8 @@ def image_synthesis(name: str, options: Options, detail: float, curation: bool =
 
     def synthesise(image: np.ndarray, mask: np.ndarray) -> np.ndarray:
         if curation and type(inpainter) is PatchMatch:
-            result = inpaint_array(CuratedPatches(inpainter), image, mask)
-            result = with_repeats(result, mask) if inpainter.repeats else result
+            patches = partial(inpaint_array, CuratedPatches(inpainter), image, mask)
+            result = with_repeats(patches, image, mask) if inpainter.repeats else patches()
         else:
             result = inpaint_array(inpainter, image, mask)
         if detail == 1 or isinstance(inpainter, Harmonic):

@@ -27,6 +27,7 @@ import logging
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
+from functools import partial
 from typing import ClassVar
 
 import cv2
@@ -70,7 +71,7 @@ EXTRA_SCANS = 2  # of matching per round and coarser size
 EXTRA_RADIUS = 1  # pixels, of the patches at all coarser sizes
 SETTLED = 0.02  # share of the patches with a new match below which a coarser size needs no further round
 NEARBY = 64  # pixels around a mask, besides its own size, in which patches are looked for
-MIN_PARALLEL = 8192  # patches; with fewer, threads wait for each other longer than they work
+MIN_PARALLEL = 3000  # patches; with fewer, threads wait for each other longer than they work
 
 
 @dataclass(frozen=True)
@@ -92,10 +93,14 @@ class PatchMatch(ImageInpainter, Learned):
 
     def inpaint(self, image: np.ndarray, mask: np.ndarray) -> np.ndarray:
         """See `ImageInpainter`."""
+        inpaint = partial(self._without_repeats, image, mask)
+        return with_repeats(inpaint, image, mask) if self.repeats else inpaint()
+
+    def _without_repeats(self, image: np.ndarray, mask: np.ndarray) -> np.ndarray:
         result, rest = bridge_lines(image, mask) if self.lines else (image, mask)
-        if rest.any():
-            result = self.inpaint_guided(result, rest, line_guide(result, rest) if self.lines else None, EXTRA_RADIUS)
-        return with_repeats(result, mask) if self.repeats else result
+        if not rest.any():
+            return result
+        return self.inpaint_guided(result, rest, line_guide(result, rest) if self.lines else None, EXTRA_RADIUS)
 
     def inpaint_guided(
         self, image: np.ndarray, mask: np.ndarray, guide: np.ndarray | None, extra_radius: int = 0

@@ -7,6 +7,7 @@ Completion using Planar Structure Guidance, which finds the planes from vanishin
 2012, Masked Object Registration in the Fourier Domain; the alignment by Evangelidis, Psarakis 2008 (ECC).
 """
 
+from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
 from typing import NamedTuple
@@ -20,7 +21,7 @@ from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.local_mean import local_mean
 from vidinpaint.numerics.morphology import dilate, distance_outside
 from vidinpaint.numerics.resampling import block_means
-from vidinpaint.numerics.threads import in_threads, one_opencv_thread
+from vidinpaint.numerics.threads import alongside, in_threads
 
 SIZE = 160  # pixels; larger regions are compared in a smaller picture, in which all other lengths are measured
 RING, REACH = 14, 160  # pixels around a region that are compared, and in which they are looked for
@@ -50,27 +51,55 @@ class _View(NamedTuple):
     inside: np.ndarray
 
 
-def with_repeats(inpainted: np.ndarray, mask: np.ndarray) -> np.ndarray:
-    """A copy of an inpainted picture, float32 (H, W, 3) RGB in [0, 1], in whose mask, bool (H, W), patterns go on."""
-    result = inpainted.copy()
-    _, labels, boxes, _ = cv2.connectedComponentsWithStats(mask.astype(np.uint8))
-    for label in np.unique(labels[distance_outside(mask) > THIN]):
-        box = Box(*boxes[label, :4].tolist())
-        scale = -(-max(box.width, box.height) // SIZE)
-        around = box.expanded(REACH * scale, REACH * scale, *mask.shape[::-1]).slices
-        with one_opencv_thread():
-            _continue(result[around], mask[around], labels[around] == label, scale)
+class _Repeats(NamedTuple):
+    """The places that are like the ring around one region of a mask.
+
+    around  the part of the picture that was searched; region: bool (h, w) in it
+    scale   how many times smaller it was compared; box: that of the ring, at that size
+    maps    float32 (2, 3) from the box to each place; errors: float32 (places, h, w) in the box, see `_error`
+    """
+
+    around: Box
+    region: np.ndarray
+    scale: int
+    box: Box
+    maps: list[np.ndarray]
+    errors: np.ndarray
+
+
+def with_repeats(inpaint: Callable[[], np.ndarray], picture: np.ndarray, mask: np.ndarray) -> np.ndarray:
+    """A copy of what `inpaint` makes of a picture, in whose mask patterns go on; they are looked for meanwhile.
+
+    picture float32 (H, W, 3) RGB in [0, 1]; mask bool (H, W), True = inpaint
+    """
+    with alongside(partial(_find_repeats, picture, mask)) as found:
+        result = inpaint().copy()
+        for repeats in found():
+            _continue(result[repeats.around.slices], mask[repeats.around.slices], repeats)
     return result
 
 
-def _continue(picture: np.ndarray, mask: np.ndarray, region: np.ndarray, scale: int) -> None:
-    """Continue the pattern around one region of the mask, in place; it is compared `scale` times smaller."""
-    view = _view(picture, mask, region, scale)
-    box = Box(*cv2.boundingRect((view.ring + view.inside).astype(np.uint8)))
-    maps = in_threads(partial(_aligned, view, box), _shifts(view, box))
-    errors = np.array(in_threads(partial(_error, view, box), maps))
-    if not maps or errors.min() >= POOR:
-        return
+def _find_repeats(picture: np.ndarray, mask: np.ndarray) -> list[_Repeats]:
+    """Those of a picture float32 (H, W, 3) RGB in [0, 1] that fit; what is under the mask bool (H, W) is not read."""
+    _, labels, boxes, _ = cv2.connectedComponentsWithStats(mask.astype(np.uint8))
+    found = []
+    for label in np.unique(labels[distance_outside(mask) > THIN]):
+        box = Box(*boxes[label, :4].tolist())
+        scale = -(-max(box.width, box.height) // SIZE)
+        around = box.expanded(REACH * scale, REACH * scale, *mask.shape[::-1])
+        region = labels[around.slices] == label
+        view = _view(picture[around.slices], mask[around.slices], region, scale)
+        ring = Box(*cv2.boundingRect((view.ring + view.inside).astype(np.uint8)))
+        maps = in_threads(partial(_aligned, view, ring), _shifts(view, ring))
+        errors = np.array(in_threads(partial(_error, view, ring), maps))
+        if maps and errors.min() < POOR:
+            found.append(_Repeats(around, region, scale, ring, maps, errors))
+    return found
+
+
+def _continue(picture: np.ndarray, mask: np.ndarray, repeats: _Repeats) -> None:
+    """Continue the pattern around one region of the mask, in place."""
+    _, region, scale, box, maps, errors = repeats
     weights = errors**-3 / (errors**-3).sum(0)
     share = np.clip((POOR - (weights * errors).sum(0)) / (POOR - GOOD), 0, 1)
     whole = Box(box.x * scale, box.y * scale, box.width * scale, box.height * scale).expanded(0, 0, *mask.shape[::-1])
@@ -84,7 +113,7 @@ def _continue(picture: np.ndarray, mask: np.ndarray, region: np.ndarray, scale: 
 
 
 def _view(picture: np.ndarray, mask: np.ndarray, region: np.ndarray, scale: int) -> _View:
-    grey = cv2.cvtColor(picture, cv2.COLOR_RGB2GRAY)
+    grey = np.where(mask, np.float32(0), cv2.cvtColor(picture, cv2.COLOR_RGB2GRAY))
     grey, masked, inside = (block_means(each.astype(np.float32), scale) for each in (grey, mask, region))
     known = (masked == 0).astype(np.float32)
     pattern = (grey - local_mean(grey, known, LIGHT)) * known

@@ -261,7 +261,7 @@ def _is_significant(depth: np.ndarray, compared: np.ndarray) -> np.ndarray:
 
 def _around(values: np.ndarray) -> np.ndarray:
     """float32 (T, h, w): the means of values (T, H, W) around each block, and over the neighbouring frames."""
-    blocks = np.stack([_average(block_means(one.astype(np.float32), BLOCK), AROUND) for one in values])
+    blocks = np.stack(in_threads(lambda one: _average(block_means(one.astype(np.float32), BLOCK), AROUND), values))
     return np.asarray(cv2.blur(blocks.reshape(len(blocks), -1), (1, 2 * NEIGHBOURS + 1)).reshape(blocks.shape))
 
 

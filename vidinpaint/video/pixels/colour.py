@@ -5,6 +5,7 @@ and, for full range, of JFIF. Chroma is sited left and, in 4:2:0, between two ro
 4:2:0 also between two columns (JFIF). FFmpeg's own location tag cannot be read through PyAV.
 """
 
+from dataclasses import replace
 from functools import lru_cache, partial
 
 import cv2
@@ -50,6 +51,22 @@ def rgb_from_planes(clip: Clip, box: Box, masks: np.ndarray | None = None) -> np
 
     in_threads(convert, range(len(clip)))
     return result
+
+
+def luma_from_planes(clip: Clip, box: Box) -> np.ndarray:
+    """The luma of a crop, float32 (T, h, w) in [0, 1]: what `luma_of` finds in its pixels, without a conversion."""
+    if clip.format.kind == "rgb":
+        return np.stack([luma_of(pixels, clip.colour) for pixels in rgb_from_planes(clip, box)])
+    to_rgb = _transforms(replace(clip.format, kind="grey"), clip.colour)[0].astype(np.float32)
+    luma = clip.planes[0][:, *box.slices] * to_rgb[0, 0]
+    luma += to_rgb[0, 3]
+    return np.asarray(np.clip(luma, 0, 1, out=luma))
+
+
+def luma_of(pixels: np.ndarray, colour: Colour) -> np.ndarray:
+    """float32 (h, w) of RGB pixels float32 (h, w, 3), by the matrix of a clip; that of BT.601 if it has none."""
+    red, blue = _LUMA.get(colour.matrix, _LUMA["bt601"])
+    return cv2.transform(pixels, np.array([[red, 1 - red - blue, blue]]))
 
 
 def downscaled_rgb(clip: Clip, t: int, mask: np.ndarray, size: tuple[int, int]) -> tuple[np.ndarray, np.ndarray]:

@@ -94,6 +94,11 @@ class Window:
         return self.stop - self.start
 
     @property
+    def crop_pixels(self) -> int:
+        """Pixels of all crops in all frames that are read."""
+        return (self.read_stop - self.read_start) * sum(crop.area for crop in self.crops)
+
+    @property
     def owned(self) -> slice:
         """The frames start:stop, as a slice of the frames that are read."""
         return slice(self.start - self.read_start, self.stop - self.read_start)

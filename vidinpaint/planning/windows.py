@@ -20,7 +20,7 @@ from vidinpaint.planning.spans import Span, find_spans, split_at_gaps
 log = logging.getLogger(__name__)
 
 FRAME_COPIES = 4  # of a window's planes in memory: read ahead, being computed, inpainted, waiting for the encoder
-CROP_BYTES = 62  # per crop pixel at the peak, with flow at half size: float RGB, flow, masks (measured)
+CROP_BYTES = 40  # per crop pixel at the peak, with flow at half size: float RGB, flow, masks (measured)
 FLOW_BYTES = 46  # more per crop pixel where flow is estimated at full size
 MIN_LENGTH, MIN_CONTEXT = 8, 4  # frames
 MEMORY_SHARE, MIN_MEMORY, MAX_MEMORY = 1 / 6, 1600.0, 4000.0  # of the machine's; in 1e6 bytes
@@ -116,8 +116,7 @@ def make_windows(
 def window_bytes(window: Window, frame_bytes: int, large: bool) -> int:
     """Bytes that the frames and crops of a window take at the peak; frame_bytes and large as for `make_windows`."""
     crop_bytes = CROP_BYTES + (0 if large else FLOW_BYTES)
-    pixels = sum(crop.area for crop in window.crops)
-    return (FRAME_COPIES * frame_bytes + crop_bytes * pixels) * (window.read_stop - window.read_start)
+    return FRAME_COPIES * frame_bytes * (window.read_stop - window.read_start) + crop_bytes * window.crop_pixels
 
 
 @dataclass(frozen=True)

@@ -12,9 +12,11 @@ from queue import Empty, Full, Queue
 from threading import Event, Thread
 from typing import Any
 
+from vidinpaint.core.window import Window
 from vidinpaint.execution.runners.window_run import WindowRun
 
 POLL_INTERVAL = 0.1  # seconds between checks whether another phase has failed
+HUGE = 30_000_000  # pixels of the crops of a window: reading takes a few per cent of the time that computing does
 
 
 class _Stopped(Exception):
@@ -32,8 +34,12 @@ def run_threads(run: WindowRun) -> None:
     def read() -> None:
         for window in windows:
             _put(to_compute, stop, run.read(window))
-            while to_compute.full() and not stop.wait(POLL_INTERVAL / 10):  # a second one would only take memory
+            while is_busy(window) and not stop.wait(POLL_INTERVAL / 10):
                 pass
+
+    def is_busy(last: Window) -> bool:
+        """A second window that waits would only take memory; so would one beside a window that takes very much."""
+        return bool(to_compute.unfinished_tasks) if last.crop_pixels > HUGE else to_compute.full()
 
     def write() -> None:
         for _ in windows:
@@ -46,6 +52,7 @@ def run_threads(run: WindowRun) -> None:
         for _ in windows:
             # no variable holds the values: they are large, and are freed as soon as they are written
             run.compute(_take(to_compute, stop), partial(_put, to_write, stop))
+            to_compute.task_done()
         while writing.is_alive():
             writing.join(POLL_INTERVAL)  # a wait without a timeout would delay Ctrl-C
     except _Stopped:

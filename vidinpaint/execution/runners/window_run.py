@@ -149,7 +149,7 @@ class WindowRun:
         needed: Collection[str] = (),
     ) -> dict[str, Any]:
         window: Window = values["window"]
-        watched, is_large = self.watch.window(window), len(window) * sum(crop.area for crop in window.crops) > LARGE
+        watched, is_large = self.watch.window(window), window.crop_pixels > LARGE
 
         @contextmanager
         def watch(name: str) -> Iterator[None]:

@@ -12,6 +12,7 @@ class MaskFit:
     missing   ranges of frames start:stop whose masks are missing, see `missing_ranges`
     unsteady  whether their edges jump, see `is_unsteady`
     late      frames by which they are late, negative if early, see `lateness`
+    tracked   whether they come from tracking: they are wide enough, but may miss a part of the object
     """
 
     follows: bool = False
@@ -19,8 +20,4 @@ class MaskFit:
     missing: tuple[tuple[int, int], ...] = ()
     unsteady: bool = False
     late: int = 0
-
-    @property
-    def tracked(self) -> bool:
-        """Whether they come from tracking: they are wide enough, but may miss a part of the object."""
-        return self.follows and not self.rim
+    tracked: bool = False

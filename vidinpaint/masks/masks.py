@@ -3,6 +3,7 @@
 import logging
 from bisect import bisect_right
 from collections.abc import Callable, Sequence
+from copy import copy
 from dataclasses import replace
 from fractions import Fraction
 from itertools import pairwise
@@ -64,6 +65,12 @@ class Masks:
         """As `edited`, but only where the masks change from frame to frame: `complete` always gets (T, H, W)."""
         pieces = [one.edited(one.start, one.stop, complete) if one.moving else one for one in self._intervals]
         return Masks(pieces, [*self._notes, note], self._files)
+
+    def with_note(self, note: str) -> "Masks":
+        """The same masks, with one more sentence for the report."""
+        noted = copy(self)  # whose extents need not be measured again
+        noted._notes = [*self._notes, note]
+        return noted
 
     @property
     def grown(self) -> bool:

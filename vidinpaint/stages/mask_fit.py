@@ -14,11 +14,11 @@ from vidinpaint.core.window import Box
 from vidinpaint.flow.dis import Dis
 from vidinpaint.masks.carrying import ReadGrey
 from vidinpaint.masks.fit import MaskFit
-from vidinpaint.masks.fringe import fringe_width
 from vidinpaint.masks.growing import grown
 from vidinpaint.masks.late import MOST_LATE, TimelyMasks, lateness
 from vidinpaint.masks.masks import Masks
 from vidinpaint.masks.missing import MissingMasks, ReadFrames, missing_ranges
+from vidinpaint.masks.rim import rim_width
 from vidinpaint.masks.specs import MaskSpec
 from vidinpaint.masks.unsteady import SteadyMasks, is_unsteady
 from vidinpaint.planning.timeline import Timeline
@@ -28,16 +28,12 @@ from vidinpaint.video.pixels.colour import rgb_from_planes
 from vidinpaint.video.readers import Reader
 
 MEASURED = 8  # frames of the clip
-MORE = 2  # pixels beyond the measured fringe: masks are not equally tight everywhere
-MORE_MOVING, MOST = 0.012, 8
-"""The same around what moves, as a share of the frame's shorter side, and in pixels at most: its edge is blurred. That
-of a car in 480 lines showed up to 5 pixels beyond the fringe."""
 TRACK = "track"  # the mask source whose masks follow an object, and are wide enough
 
 
 @dataclass(frozen=True)
 class MeasureFit(Settings):
-    """Compares masks that were drawn with the picture around them: do they end inside what they mark?
+    """Compares masks that were drawn with the picture around them: do they end inside what they mark, or close to it?
 
     Boxes and masks that search the clip are taken as they are. Masks that move are measured as they were drawn: that
     a user grows them does not hide that they outline an object.
@@ -58,7 +54,7 @@ class MeasureFit(Settings):
         self, reader: Reader, mask_specs: Sequence[MaskSpec], given_masks: Masks, timeline: Timeline
     ) -> MaskFit:
         if all(spec.kind == TRACK for spec in mask_specs):
-            return MaskFit(follows=self.complete)
+            return MaskFit(follows=self.complete, tracked=self.complete)
         if not all(isinstance(spec.source, (Path, np.ndarray)) for spec in mask_specs):
             return MaskFit()
         fit = MaskFit()
@@ -67,10 +63,10 @@ class MeasureFit(Settings):
         if self.on and (not given_masks.grown or _move(given_masks)):
             outlines = replace(fit, missing=())  # masks that are made up are wider
             drawn = _completed(reader, timeline, given_masks.as_drawn(), outlines)
-            fringe = _fringe(reader, timeline, drawn)
-            fit = replace(fit, follows=fringe > 0, rim=fringe + _more(reader, given_masks) if fringe else 0)
+            rim = rim_width(*_sample(reader, timeline, drawn), _move(given_masks))
+            fit = replace(fit, follows=rim is not None, rim=rim or 0)
         if self.tracked and _move(given_masks):
-            fit = replace(fit, follows=True)
+            fit = replace(fit, follows=True, tracked=not fit.rim)
         return fit
 
 
@@ -110,19 +106,13 @@ def _move(masks: Masks) -> bool:
     return 2 * sum(map(follows_object, pairs)) > len(pairs)
 
 
-def _more(reader: Reader, masks: Masks) -> int:
-    """Pixels by which masks are widened beyond their fringe."""
-    blurred = min(int(MORE_MOVING * min(reader.info.width, reader.info.height)), MOST)
-    return blurred if blurred > MORE and _move(masks) else MORE
-
-
-def _fringe(reader: Reader, timeline: Timeline, masks: Masks) -> int:
-    """Pixels by which what is masked reaches past the masks."""
+def _sample(reader: Reader, timeline: Timeline, masks: Masks) -> tuple[list[np.ndarray], list[np.ndarray]]:
+    """Some frames float32 (H, W, 3) that are masked in part, and their masks bool (H, W)."""
     chosen = _chosen(masks, range(len(masks)))
     with reader.reopen() as own_reader:
         clips = [own_reader.read(timeline.pts, frame, frame + 1) for frame in chosen]
     frames = [rgb_from_planes(clip, Box(0, 0, clip.width, clip.height))[0] for clip in clips]
-    return fringe_width(frames, [masks.read(frame, frame + 1)[0] for frame in chosen])
+    return frames, [masks.read(frame, frame + 1)[0] for frame in chosen]
 
 
 @dataclass(frozen=True)
@@ -137,8 +127,10 @@ class FitMasks:
 
     def __call__(self, reader: Reader, timeline: Timeline, given_masks: Masks, mask_fit: MaskFit) -> Masks:
         masks = _completed(reader, timeline, given_masks, mask_fit)
-        if not mask_fit.rim or given_masks.grown:
+        if not mask_fit.follows or mask_fit.tracked or given_masks.grown:
             return masks
+        if not mask_fit.rim:
+            return masks.with_note("the masks outline an object: its shadow goes with it, unless --no-shadows is given")
         note = f"the masks end inside what they mark: {mask_fit.rim} pixels more were inpainted around (--grow 0: none)"
         return masks.edited((), lambda start, stop, given: grown(given, mask_fit.rim), note)
 

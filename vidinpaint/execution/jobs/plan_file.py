@@ -83,7 +83,8 @@ def _mask_fit_json(fit: MaskFit) -> dict[str, Any]:
 
 def _mask_fit(written: dict[str, Any]) -> MaskFit:
     missing, unsteady = _ranges(written["missing"]), bool(written["unsteady"])
-    return MaskFit(bool(written["follows"]), int(written["rim"]), missing, unsteady, int(written["late"]))
+    follows, tracked = bool(written["follows"]), bool(written["tracked"])
+    return MaskFit(follows, int(written["rim"]), missing, unsteady, int(written["late"]), tracked)
 
 
 def _plan_json(plan: Plan) -> dict[str, Any]:

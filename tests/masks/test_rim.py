@@ -1,0 +1,47 @@
+"""Masks that hold an object are recognised with a margin and at any size; areas that were painted over are not."""
+
+import cv2
+import numpy as np
+import pytest
+
+from tests.masks.test_fringe import H, T, W, discs, with_object
+from tests.scenes import pan
+from vidinpaint.masks.fringe import fringe_width
+from vidinpaint.masks.margin import margin_width
+from vidinpaint.masks.rim import rim_width
+
+
+def enlarged(frames: np.ndarray, masks: np.ndarray, times: int) -> tuple[list[np.ndarray], list[np.ndarray]]:
+    size = times * W, times * H
+    return [cv2.resize(one, size) for one in frames[:2]], [
+        cv2.resize(one.astype(np.float32), size) > 0.5 for one in masks[:2]
+    ]
+
+
+@pytest.mark.parametrize("margin", [3, 5, 9])
+def test_the_margin_is_measured(margin: int) -> None:
+    assert margin_width(list(with_object(0.5)), discs(30 + margin)) == pytest.approx(margin, abs=1)
+
+
+def test_a_soft_edge_that_reaches_the_border_leaves_no_margin() -> None:
+    assert margin_width(list(with_object(1.5)), discs(32)) == 0
+
+
+@pytest.mark.parametrize("paint", ["nothing", "black", "another picture"])
+def test_imposed_masks_hold_no_object(paint: str) -> None:
+    frames, masks = pan(T, H, W, 1.0), discs(30)
+    frames[masks] = {"nothing": frames, "black": 0 * frames, "another picture": pan(T, H, W, 2.0, seed=3)}[paint][masks]
+    assert margin_width(list(frames), masks) is None
+    assert rim_width(list(frames), list(masks), moving=True) is None
+
+
+def test_blocks_do_not_mix_paint_into_the_pixels_beside_it() -> None:
+    frames, masks = 0.4 + 0.2 * pan(T, H, W, 1.0), discs(30)
+    frames[masks] = 0
+    assert fringe_width(list(frames), masks, block=2) == 0
+
+
+def test_the_rim_of_what_moves_grows_with_the_frames() -> None:
+    small, large = (rim_width(*enlarged(with_object(0.5), discs(30), times), moving=True) for times in (4, 12))
+    assert small
+    assert large == pytest.approx(3 * small, rel=0.25)

@@ -1,0 +1,97 @@
+"""`Border`: how a frame changes around the border of its mask; an outline changes across it, and not along it."""
+
+from collections.abc import Callable, Sequence
+
+import cv2
+import numpy as np
+
+from vidinpaint.numerics.channels import channel_max, per_channel, pixels_where
+from vidinpaint.numerics.morphology import bounding_box
+from vidinpaint.numerics.resampling import block_means
+from vidinpaint.numerics.threads import in_threads
+
+MAX_DISTANCE = 14  # pixels from the border within which the frame is compared
+NOISE = 2 / 255  # change per pixel below which an edge counts less
+
+Frames = Sequence[np.ndarray]
+"""float32 (H, W, 3) in [0, 1] each."""
+
+
+def summed(
+    measure: Callable[["Border"], tuple[np.ndarray, ...]], frames: Frames, masks: np.ndarray | Frames, block: int
+) -> list[np.ndarray]:
+    """The sums of some measures over all frames whose mask, bool (H, W), has a border; empty if none has.
+
+    block  side of the blocks that are compared instead of pixels: a soft edge is steeper in them
+    """
+
+    def of_frame(frame: np.ndarray, mask: np.ndarray) -> tuple[np.ndarray, ...] | None:
+        if block > 1:
+            frame, mask = _in_blocks(frame, mask, block)
+        return measure(Border.of(frame, mask)) if mask.any() and not mask.all() else None
+
+    measured = filter(None, in_threads(lambda one: of_frame(*one), zip(frames, masks)))
+    return [np.sum(each, 0) for each in zip(*measured)]
+
+
+def _in_blocks(frame: np.ndarray, mask: np.ndarray, block: int) -> tuple[np.ndarray, np.ndarray]:
+    """Both downscaled; colours are not mixed across the border of the mask, which would look like a fringe."""
+    inside = mask.astype(np.float32)
+    share, inner = block_means(inside, block), block_means(frame * per_channel(inside), block)
+    masked = share > 0.5
+    total = pixels_where(masked, inner, block_means(frame, block) - inner)
+    return total / per_channel(np.where(masked, share, 1 - share)), masked
+
+
+class Border:
+    """The surroundings of a frame's mask: distance (h, w) in pixels from it, negative inside, and its gradient."""
+
+    def __init__(self, frame: np.ndarray, distance: np.ndarray) -> None:
+        self.frame, self.distance = frame, distance
+        self.away_x, self.away_y = _gradient(distance)
+        self.steps = _gradient(frame)
+
+    @classmethod
+    def of(cls, frame: np.ndarray, mask: np.ndarray) -> "Border":
+        box = bounding_box(mask)
+        assert box  # its caller has chosen such frames
+        region = box.expanded(MAX_DISTANCE + 1, MAX_DISTANCE + 1, *mask.shape[::-1]).slices
+        outside, inside = (
+            cv2.distanceTransform(each.astype(np.uint8), cv2.DIST_L2, 5) for each in (~mask[region], mask[region])
+        )
+        return cls(frame[region], outside - inside)
+
+    def gradients(self, inside: bool = False) -> np.ndarray:
+        """float64 (4, MAX_DISTANCE): sums of gradients across and along the border by distance; the same as shares.
+
+        inside  whether those under the mask are measured. Default: those around it
+        """
+        distance = -self.distance if inside else self.distance
+        bins = np.ceil(distance - 1.5).astype(int)
+        counted = (distance > 0) & (bins < MAX_DISTANCE)
+        step_x, step_y = (step.reshape(-1, 3).compress(counted.ravel(), 0) for step in self.steps)
+        x, y = self.away_x[counted][:, None], self.away_y[counted][:, None]
+        across, along = channel_max(np.abs(step_x * x + step_y * y)), channel_max(np.abs(step_x * y - step_y * x))
+        both = across + along + NOISE
+        values = across, along, across / both, along / both
+        return np.stack([np.bincount(bins[counted], value, MAX_DISTANCE) for value in values])
+
+    def mixture(self) -> np.ndarray:
+        """float64 (2,), whose quotient is the mean share of the inner colour in the pixels beside the border."""
+        height, width = self.distance.shape
+        y, x = np.nonzero((self.distance > 0) & (self.distance < 1.5))
+        away = np.hypot(self.away_x[y, x], self.away_y[y, x]) + 1e-6
+        shift_x, shift_y = 2 * self.away_x[y, x] / away, 2 * self.away_y[y, x] / away
+
+        def colours(sign: int) -> np.ndarray:
+            rows = np.clip(np.round(y + sign * shift_y), 0, height - 1).astype(int)
+            columns = np.clip(np.round(x + sign * shift_x), 0, width - 1).astype(int)
+            return np.asarray(self.frame[rows, columns])
+
+        inner, outer = colours(-1), colours(1)
+        step = inner - outer
+        return np.array([((self.frame[y, x] - outer) * step).sum(), (step * step).sum()], np.float64)
+
+
+def _gradient(image: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
+    return cv2.Sobel(image, cv2.CV_32F, 1, 0, scale=0.125), cv2.Sobel(image, cv2.CV_32F, 0, 1, scale=0.125)

@@ -1,0 +1,37 @@
+"""`rim_width`: by how much masks have to be widened so that nothing of their object is left."""
+
+from vidinpaint.masks.border import Frames
+from vidinpaint.masks.fringe import fringe_width
+from vidinpaint.masks.margin import margin_width
+
+MORE = 2  # pixels beyond the measured fringe: masks are not equally tight everywhere
+MORE_MOVING, MOST = 0.012, 8
+"""The same around what moves, as a share of the frame's shorter side, and in blocks at most: its edge is blurred. That
+of a car in 480 lines showed up to 5 pixels beyond the fringe."""
+LINES = 480  # blocks of the shorter side of large frames, in which the edge of what moves is too soft for single pixels
+LEAST_FRINGE = 2  # blocks
+WIDE_MARGIN = 0.011  # of the shorter side: whoever has drawn a wider one has said what should go
+
+
+def rim_width(frames: Frames, masks: Frames, moving: bool) -> int | None:
+    """Pixels; 0 for masks that have a narrow margin; None if they hold no object, or have a wide one.
+
+    frames float32 (H, W, 3) in [0, 1], and their masks bool (H, W), True = inpaint; moving: whether the masks move.
+    """
+    if not frames:
+        return None
+    if not moving:
+        fringe = fringe_width(frames, masks)
+        return fringe + MORE if fringe else None
+    side = min(masks[0].shape)
+    block = max(1, side // LINES)
+    more = max(MORE, min(int(MORE_MOVING * side), MOST * block))
+    if fringe := fringe_width(frames, masks, block):
+        return fringe + more
+    margin = margin_width(frames, masks, block)
+    if margin == 0:
+        return LEAST_FRINGE * block + more
+    if margin:
+        return 0 if margin <= WIDE_MARGIN * side else None
+    fringe = fringe_width(frames, masks, 2 * block) if side >= LINES else 0  # of what is thin, or blurred
+    return fringe + more if fringe else None

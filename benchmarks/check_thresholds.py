@@ -109,8 +109,8 @@ def measured(pixels: np.ndarray, masks: np.ndarray) -> dict[str, float]:
     source = np.where(masks, np.uint8(Source.PROPAGATED), np.uint8(Source.ORIGINAL))
     canvas = Canvas(pixels.astype(np.float32) / np.float32(255), source)
     box, window = Box(0, 0, *masks.shape[:0:-1]), Window(0, 0, 0, len(pixels), 0, len(pixels))
-    clip = ArrayReader(pixels).read(np.arange(len(pixels)), 0, len(pixels))
-    return log_ratios(Check()(clip, masks, box, canvas, window).frames)
+    reader = ArrayReader(pixels)
+    return log_ratios(Check()(reader, reader.read(reader.stamps(), 0, len(pixels)), masks, box, canvas, window).frames)
 
 
 def with_moved_masks(kind: str, clips: Path, frames: int) -> Iterator[np.ndarray]:

@@ -63,7 +63,9 @@ def test_the_masks_of_tracking_are_completed_and_others_are_not() -> None:
     frames[masks | feet] = (250, 20, 20)  # no shadow has this colour
     with ArrayReader(frames) as reader:
         clip = reader.read(np.arange(T), 0, T)
-    tracked, given = (FindShadows()(clip, masks, fit).mask for fit in (MaskFit(follows=True), MaskFit()))
+    tracked, given = (
+        FindShadows()(reader, clip, masks, fit).mask for fit in (MaskFit(follows=True, tracked=True), MaskFit())
+    )
     assert tracked[masks].all()
     assert tracked[feet].mean() > 0.95
     assert np.array_equal(given, masks)

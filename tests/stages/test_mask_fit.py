@@ -1,5 +1,8 @@
 """Masks that end inside an object are widened; others, and those that a user widens, stay as they are."""
 
+from pathlib import Path
+
+import av
 import cv2
 import numpy as np
 import pytest
@@ -67,3 +70,39 @@ def test_in_large_frames_a_mask_that_moves_is_widened_more(clip: np.ndarray, mov
     in_small = changed(clip[frames], masks, settings=["shadows.when=never"]).sum()
     in_large = changed(large, np.pad(masks, around), settings=["shadows.when=never"]).sum()
     assert (in_large > 1.5 * in_small > 0) == wider
+
+
+def with_shadow(margin: int) -> tuple[np.ndarray, np.ndarray, np.ndarray]:
+    """Frames of 360 lines in which a sharp disc has a shadow; its masks with a margin; the shadow well beside these."""
+    around = (0, 0), (120, 120), (80, 80)
+    disc, masks, clear = (np.pad(discs(radius), around) for radius in (24, 24 + margin, 31))
+    shadow = np.roll(np.pad(discs(16), around), 28, 1)
+    frames = pan(T, *disc.shape[1:], 1.0) * np.float32(0.4) + np.float32(0.5)
+    frames[shadow] *= 0.5
+    frames[disc] = 0.9, 0.1, 0.1
+    return np.rint(frames * 255).astype(np.uint8), masks, shadow & ~clear
+
+
+@pytest.mark.parametrize(("margin", "goes"), [(3, True), (6, False)])
+def test_a_narrow_margin_does_not_bring_the_shadow_back(margin: int, goes: bool) -> None:
+    frames, masks, shadow = with_shadow(margin)
+    outside = changed(frames, masks)
+    assert outside[shadow].mean() > 0.8 if goes else not outside.any()
+    assert not outside[:, :170].any()  # the masks themselves are not widened
+
+
+@pytest.mark.parametrize("quarters", [1, 2, 3])
+def test_the_shadow_goes_in_a_clip_that_is_stored_turned(tmp_path: Path, quarters: int) -> None:
+    frames, masks, shadow = with_shadow(3)
+    stored = np.ascontiguousarray(np.rot90(frames, -quarters, (1, 2)))
+    with av.open(str(tmp_path / "phone.mov"), "w") as container:
+        stream = container.add_stream("png", rate=25, width=stored.shape[2], height=stored.shape[1], pix_fmt="rgb24")
+        assert isinstance(stream, av.VideoStream)
+        stream.set_display_rotation(90 * quarters)
+        for frame in stored:
+            container.mux(stream.encode(av.VideoFrame.from_ndarray(frame, "rgb24")))
+        container.mux(stream.encode())
+    vidinpaint.inpaint(tmp_path / "phone.mov", masks, tmp_path / "upright", config="preview")
+    result = np.stack([cv2.imread(str(path))[..., ::-1] for path in sorted((tmp_path / "upright").glob("*.png"))])
+    assert np.array_equal((result != frames).any(-1)[shadow], changed(frames, masks)[shadow])
+    assert (result[shadow] > 1.5 * frames[shadow]).mean() > 0.6

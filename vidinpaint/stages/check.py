@@ -14,6 +14,7 @@ from vidinpaint.checking.verdict import CropCheck, judge
 from vidinpaint.core.canvas import Canvas
 from vidinpaint.core.clip import Clip
 from vidinpaint.core.graph import Phase
+from vidinpaint.core.orientation import Turn
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box, Window
 from vidinpaint.flow.dis import Dis
@@ -21,6 +22,7 @@ from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.numerics.resampling import resized_flow
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.video.pixels.colour import luma_from_planes, luma_of, rgb_from_planes
+from vidinpaint.video.readers import Reader
 
 PART = 8  # frames that are measured together: they take little memory, and a mask moves little in them
 FAST_FLOW = Dis("ultrafast")
@@ -36,7 +38,9 @@ class Check(Settings):
     name: ClassVar[str] = "check"
     phase: ClassVar[Phase] = "compute"
 
-    def __call__(self, clip: Clip, mask: np.ndarray, crop: Box, finished: Canvas, window: Window) -> CropCheck:
+    def __call__(
+        self, reader: Reader, clip: Clip, mask: np.ndarray, crop: Box, finished: Canvas, window: Window
+    ) -> CropCheck:
         owned, crop_mask = clip.cut(window.start, window.stop), mask[window.owned][:, *crop.slices]
 
         def part(start: int) -> list[FrameCheck]:
@@ -50,7 +54,7 @@ class Check(Settings):
             return [check for check in checks if check.index < first + PART]
 
         checks = tuple(chain(*in_threads(part, range(0, len(owned), PART))))
-        return judge(checks, self.tolerance, _place(crop_mask, crop, *mask.shape[1:]))
+        return judge(checks, self.tolerance, _place(crop_mask, crop, clip, reader.info.turn))
 
 
 def _checks(clip: Clip, box: Box, masks: np.ndarray, finished: Canvas) -> list[FrameCheck]:
@@ -66,10 +70,10 @@ def _checks(clip: Clip, box: Box, masks: np.ndarray, finished: Canvas) -> list[F
     return checks
 
 
-def _place(crop_mask: np.ndarray, crop: Box, height: int, width: int) -> str:
-    """Where in the picture the mask of a crop is, over all its frames; empty without a mask."""
-    box = bounding_box(np.logical_or.reduce(crop_mask))
-    return place_in_picture(replace(box, x=crop.x + box.x, y=crop.y + box.y), width, height) if box else ""
+def _place(crop_mask: np.ndarray, crop: Box, clip: Clip, turn: Turn) -> str:
+    """Where in the picture, as players show it, the mask of a crop is over all its frames; empty without a mask."""
+    box, size = bounding_box(np.logical_or.reduce(crop_mask)), (clip.width, clip.height)
+    return place_in_picture(turn.box(box.moved(crop.x, crop.y), *size), *turn.size(*size)) if box else ""
 
 
 def _motion(frame: np.ndarray, following: np.ndarray) -> np.ndarray:

@@ -9,6 +9,7 @@ import numpy as np
 from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.core.clip import Clip
 from vidinpaint.core.graph import Phase
+from vidinpaint.core.orientation import Turn
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box, Window
 from vidinpaint.flow.estimate import background_flow, flow_around, passing_by
@@ -28,6 +29,7 @@ from vidinpaint.propagation.shadows.stubs import shadow_stubs
 from vidinpaint.propagation.things_beside import ThingsBeside, apart
 from vidinpaint.stages.exposure import MatchExposure, exposure_of
 from vidinpaint.video.pixels.colour import downscaled_rgb, rgb_from_planes
+from vidinpaint.video.readers import Reader
 
 SIZE = 320  # longer side, in pixels, of the frames that are compared: shadows are large and soft
 FLOW = MaskedDis(stride=5, rounds=3, full_size=0)
@@ -76,7 +78,7 @@ class FindShadows(Settings):
     name: ClassVar[str] = "shadows"
     phase: ClassVar[Phase] = "read"
 
-    def __call__(self, clip: Clip, object_mask: np.ndarray, mask_fit: MaskFit) -> Shadows:
+    def __call__(self, reader: Reader, clip: Clip, object_mask: np.ndarray, mask_fit: MaskFit) -> Shadows:
         ground_only = self.when != "always"
         has_shadow = mask_fit.follows if self.when == "auto" else self.when != "never"
         if not (has_shadow or mask_fit.tracked) or len(clip) < 2 or not object_mask.any():
@@ -89,10 +91,15 @@ class FindShadows(Settings):
             frames = np.stack([pixels for pixels, _ in small])
             exposure.level(frames)
             masks = np.stack([share < ALL_KNOWN for _, share in small])
-            found, gain = _found(frames, masks, round(self.reach * size[1]), has_shadow, ground_only, mask_fit.tracked)
+            turn = reader.info.turn  # the ground is below the object, but phones store their pictures sideways
+            upright = _turned(turn, frames), _turned(turn, masks)
+            reach = round(self.reach * turn.size(*size)[1])
+            found, gain = _found(*upright, reach, has_shadow, ground_only, mask_fit.tracked)
+        found = _turned(turn.inverse(), found)
         if gain is None:
             opaque = _extended(object_mask, found)
             return Shadows(opaque, opaque, exposure=exposure)
+        gain = _turned(turn.inverse(), gain)
         shadow = dilate(channel_min(gain) < IN_SHADOW, MARGIN)
         opaque = _extended(object_mask, found | shadow & dilate(masks, MISSED) if mask_fit.tracked else found)
         return Shadows(_extended(opaque, shadow), opaque, gain, exposure)
@@ -139,6 +146,10 @@ class LiftShadow:
 
         in_threads(lift, range(len(pixels)))
         return replace(with_grain, pixels=pixels, source=source)
+
+
+def _turned(turn: Turn, frames: np.ndarray) -> np.ndarray:
+    return np.ascontiguousarray(turn(frames, rows=1))
 
 
 def _lower_parts(masks: np.ndarray) -> np.ndarray:

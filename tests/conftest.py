@@ -46,7 +46,7 @@ def remembering_networks() -> Iterator[None]:
         open_file(network, path, *arguments, **options)
 
     def remembered(network: Any, picture: Any) -> Any:
-        key = network.path, picture.shape, hash(picture.tobytes())
+        key = getattr(network, "path", network), picture.shape, hash(picture.tobytes())
         if key not in results:
             results[key] = compute(network, picture)
         return results[key].copy()

@@ -23,6 +23,10 @@ def test_the_margin_is_measured(margin: int) -> None:
     assert margin_width(list(with_object(0.5)), discs(30 + margin)) == pytest.approx(margin, abs=1)
 
 
+def test_masks_that_are_too_small_have_a_negative_margin() -> None:
+    assert margin_width(list(with_object(0.5)), discs(26)) in (-2, -3, -4)
+
+
 def test_a_soft_edge_that_reaches_the_border_leaves_no_margin() -> None:
     assert margin_width(list(with_object(1.5)), discs(32)) == 0
 

@@ -4,6 +4,7 @@ import numpy as np
 
 from tests.scenes import box_masks, pan
 from vidinpaint.masks.fit import MaskFit
+from vidinpaint.planning.timeline import Timeline
 from vidinpaint.propagation.things_beside import ThingsBeside
 from vidinpaint.stages.shadows import FindShadows
 from vidinpaint.video.arrays.reader import ArrayReader
@@ -63,8 +64,10 @@ def test_the_masks_of_tracking_are_completed_and_others_are_not() -> None:
     frames[masks | feet] = (250, 20, 20)  # no shadow has this colour
     with ArrayReader(frames) as reader:
         clip = reader.read(np.arange(T), 0, T)
+    timeline = Timeline(clip.pts, clip.time_base, ((0, T),), np.zeros(T, np.float32))
     tracked, given = (
-        FindShadows()(reader, clip, masks, fit).mask for fit in (MaskFit(follows=True, tracked=True), MaskFit())
+        FindShadows()(reader, timeline, clip, masks, fit).mask
+        for fit in (MaskFit(follows=True, tracked=True), MaskFit())
     )
     assert tracked[masks].all()
     assert tracked[feet].mean() > 0.95

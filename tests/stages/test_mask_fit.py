@@ -91,6 +91,13 @@ def test_a_narrow_margin_does_not_bring_the_shadow_back(margin: int, goes: bool)
     assert not outside[:, :170].any()  # the masks themselves are not widened
 
 
+def test_black_bars_change_nothing_about_the_shadow() -> None:
+    frames, masks, shadow = with_shadow(2)
+    bars = (0, 0), (0, 0), (80, 80)
+    between = changed(np.pad(frames, (*bars, (0, 0))), np.pad(masks, bars))[..., 80:-80]
+    assert (between != changed(frames, masks)).sum() < 0.2 * shadow.sum()
+
+
 @pytest.mark.parametrize("quarters", [1, 2, 3])
 def test_the_shadow_goes_in_a_clip_that_is_stored_turned(tmp_path: Path, quarters: int) -> None:
     frames, masks, shadow = with_shadow(3)

@@ -19,15 +19,18 @@ FAR = 6  # pixels from the mask
 def margin_width(frames: Frames, masks: np.ndarray | Frames, block: int = 1) -> int | None:
     """Pixels between the border of the masks and their object, 0 if it touches that; None if they hold none.
 
-    The parameters are those of `fringe_width`. An area that was painted over, whose edge is the border itself, is none.
+    Negative for masks that are too small all around. An area that was painted over, whose edge is the border itself, is
+    no object. The parameters are those of `fringe_width`.
     """
     measured = summed(lambda border: (border.gradients(inside=True), border.gradients()), frames, masks, block)
     if not measured:
         return None
     inside, outside = measured
     ratio, around = ((each[2] + FEW) / (each[3] + FEW) for each in measured)
-    depth = 1 + int(ratio[1:].argmax())  # the gradient of the first pixel spans the border
     far = max(around[FAR:].mean(), 0.5)
-    if ratio[depth] <= MIN_ALL_AROUND * far or inside[0, depth] <= MIN_EDGE * outside[0, 0]:
-        return None
-    return 0 if around[0] > TOUCHING * far else block * depth
+    depth, reach = (1 + int(each[1:].argmax()) for each in (ratio, around[:FAR]))  # the first pixels span the border
+    if ratio[depth] > MIN_ALL_AROUND * far and inside[0, depth] > MIN_EDGE * outside[0, 0]:
+        return 0 if around[0] > TOUCHING * far else block * depth
+    if around[reach] > MIN_ALL_AROUND * far and outside[0, reach] > outside[0, 0]:
+        return -block * reach
+    return None

@@ -29,9 +29,9 @@ def rim_width(frames: Frames, masks: Frames, moving: bool) -> int | None:
     if fringe := fringe_width(frames, masks, block):
         return fringe + more
     margin = margin_width(frames, masks, block)
-    if margin == 0:
-        return LEAST_FRINGE * block + more
-    if margin:
-        return 0 if margin <= WIDE_MARGIN * side else None
-    fringe = fringe_width(frames, masks, 2 * block) if side >= LINES else 0  # of what is thin, or blurred
-    return fringe + more if fringe else None
+    if margin is None:
+        fringe = fringe_width(frames, masks, 2 * block) if side >= LINES else 0  # of what is thin, or blurred
+        return fringe + more if fringe else None
+    if margin <= 0:
+        return LEAST_FRINGE * block + more - margin
+    return 0 if margin <= WIDE_MARGIN * side else None

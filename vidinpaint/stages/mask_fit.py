@@ -64,7 +64,7 @@ class MeasureFit(Settings):
             outlines = replace(fit, missing=())  # masks that are made up are wider
             drawn = _completed(reader, timeline, given_masks.as_drawn(), outlines)
             rim = rim_width(*_sample(reader, timeline, drawn), _move(given_masks))
-            fit = replace(fit, follows=rim is not None, rim=rim or 0)
+            fit = replace(fit, follows=rim is not None or fit.unsteady or bool(fit.late), rim=rim or 0)
         if self.tracked and _move(given_masks):
             fit = replace(fit, follows=True, tracked=not fit.rim)
         return fit

@@ -9,7 +9,6 @@ import numpy as np
 from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.core.clip import Clip
 from vidinpaint.core.graph import Phase
-from vidinpaint.core.orientation import Turn
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box, Window
 from vidinpaint.flow.estimate import background_flow, flow_around, passing_by
@@ -18,6 +17,7 @@ from vidinpaint.masks.fit import MaskFit
 from vidinpaint.numerics.channels import channel_min, per_channel, pixels_where
 from vidinpaint.numerics.morphology import dilate, without_pinholes
 from vidinpaint.numerics.threads import frame_by_frame, in_threads, one_opencv_thread
+from vidinpaint.planning.timeline import Timeline
 from vidinpaint.propagation.exposure import Levels
 from vidinpaint.propagation.propagate import STRICT, propagate_once
 from vidinpaint.propagation.resting import propagate_at_rest
@@ -26,12 +26,13 @@ from vidinpaint.propagation.shadows.gain import shadow_gain
 from vidinpaint.propagation.shadows.lifting import lifted_share
 from vidinpaint.propagation.shadows.same_colour import of_same_colour
 from vidinpaint.propagation.shadows.stubs import shadow_stubs
+from vidinpaint.propagation.shadows.upright_picture import UprightPicture
 from vidinpaint.propagation.things_beside import ThingsBeside, apart
 from vidinpaint.stages.exposure import MatchExposure, exposure_of
 from vidinpaint.video.pixels.colour import downscaled_rgb, rgb_from_planes
 from vidinpaint.video.readers import Reader
 
-SIZE = 320  # longer side, in pixels, of the frames that are compared: shadows are large and soft
+SIZE = 320  # longer side, in pixels, of the pictures that are compared: shadows are large and soft
 FLOW = MaskedDis(stride=5, rounds=3, full_size=0)
 """Coarse, and blind to the masks: beside a large object, other flow contradicts itself, and no ground is found."""
 ROUNDS = 2  # the second one follows long shadows, and no longer takes parts of them for background
@@ -72,34 +73,37 @@ class FindShadows(Settings):
         choices=("auto", "ground", "always", "never"),
     )  # fmt: skip
     reach: float = setting(
-        0.12, "Distance up to which shadows are found in each of two rounds, relative to the height of the frame.",
+        0.12, "Distance up to which shadows are found in each of two rounds, relative to the height of the picture.",
         above=0, high=0.5,
     )  # fmt: skip
     name: ClassVar[str] = "shadows"
     phase: ClassVar[Phase] = "read"
 
-    def __call__(self, reader: Reader, clip: Clip, object_mask: np.ndarray, mask_fit: MaskFit) -> Shadows:
+    def __call__(
+        self, reader: Reader, timeline: Timeline, clip: Clip, object_mask: np.ndarray, mask_fit: MaskFit
+    ) -> Shadows:
         ground_only = self.when != "always"
         has_shadow = mask_fit.follows if self.when == "auto" else self.when != "never"
         if not (has_shadow or mask_fit.tracked) or len(clip) < 2 or not object_mask.any():
             return Shadows(object_mask, object_mask)
-        scale = min(1.0, SIZE / max(clip.width, clip.height))
+        whole = Box(0, 0, clip.width, clip.height)
+        shown = timeline.picture or whole
+        scale = min(1.0, SIZE / max(shown.width, shown.height))
         size = max(1, round(clip.width * scale)), max(1, round(clip.height * scale))
+        picture = UprightPicture.of(size, whole, shown, reader.info.turn)
         with one_opencv_thread():
             small = in_threads(lambda t: downscaled_rgb(clip, t, object_mask[t], size), range(len(clip)))
             exposure = exposure_of(clip, object_mask)
             frames = np.stack([pixels for pixels, _ in small])
             exposure.level(frames)
             masks = np.stack([share < ALL_KNOWN for _, share in small])
-            turn = reader.info.turn  # the ground is below the object, but phones store their pictures sideways
-            upright = _turned(turn, frames), _turned(turn, masks)
-            reach = round(self.reach * turn.size(*size)[1])
-            found, gain = _found(*upright, reach, has_shadow, ground_only, mask_fit.tracked)
-        found = _turned(turn.inverse(), found)
+            frames, reach = picture.seen(frames), round(self.reach * picture.height)
+            found, gain = _found(frames, picture.seen(masks), reach, has_shadow, ground_only, mask_fit.tracked)
+        found = picture.stored(found, False)
         if gain is None:
             opaque = _extended(object_mask, found)
             return Shadows(opaque, opaque, exposure=exposure)
-        gain = _turned(turn.inverse(), gain)
+        gain = picture.stored(gain, 1)
         shadow = dilate(channel_min(gain) < IN_SHADOW, MARGIN)
         opaque = _extended(object_mask, found | shadow & dilate(masks, MISSED) if mask_fit.tracked else found)
         return Shadows(_extended(opaque, shadow), opaque, gain, exposure)
@@ -146,10 +150,6 @@ class LiftShadow:
 
         in_threads(lift, range(len(pixels)))
         return replace(with_grain, pixels=pixels, source=source)
-
-
-def _turned(turn: Turn, frames: np.ndarray) -> np.ndarray:
-    return np.ascontiguousarray(turn(frames, rows=1))
 
 
 def _lower_parts(masks: np.ndarray) -> np.ndarray:

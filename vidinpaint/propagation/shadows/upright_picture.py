@@ -1,0 +1,45 @@
+"""`UprightPicture`: small frames as viewers see them, which is how shadows are looked for.
+
+The ground is below an object, but phones store their pictures sideways; and black bars would be taken for a background
+that stands still.
+"""
+
+from dataclasses import dataclass
+from math import ceil
+
+import numpy as np
+
+from vidinpaint.core.orientation import Turn
+from vidinpaint.core.window import Box
+
+
+@dataclass(frozen=True)
+class UprightPicture:
+    """size: (w, h) of the small frames as they are stored; box: the picture in them; turn: what makes it upright."""
+
+    size: tuple[int, int]
+    box: Box
+    turn: Turn
+
+    @classmethod
+    def of(cls, size: tuple[int, int], whole: Box, part: Box, turn: Turn) -> "UprightPicture":
+        """whole: a frame at full size; part: what of it lies between black bars."""
+        width, height = size
+        left, right = ceil(part.x * width / whole.width), (part.x + part.width) * width // whole.width
+        top, bottom = ceil(part.y * height / whole.height), (part.y + part.height) * height // whole.height
+        return cls(size, Box(left, top, max(1, right - left), max(1, bottom - top)), turn)
+
+    @property
+    def height(self) -> int:
+        """Of the upright picture, in small pixels."""
+        return self.turn.size(self.box.width, self.box.height)[1]
+
+    def seen(self, frames: np.ndarray) -> np.ndarray:
+        """The picture of stored frames (T, h, w, ...), upright."""
+        return np.ascontiguousarray(self.turn(frames[:, *self.box.slices], rows=1))
+
+    def stored(self, values: np.ndarray, beside: float) -> np.ndarray:
+        """The reverse of `seen`, with one value on the bars."""
+        frames = np.full((len(values), *self.size[::-1], *values.shape[3:]), beside, values.dtype)
+        frames[:, *self.box.slices] = self.turn.inverse()(values, rows=1)
+        return frames

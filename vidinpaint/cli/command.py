@@ -1,7 +1,11 @@
 """`Command`: prepares logging and signals for every command; `say`: prints lines for the user."""
 
 import signal
+import sys
+from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
+from threading import Timer
 from typing import Any, TextIO
 
 import click
@@ -37,7 +41,26 @@ class Command(cloup.Command):
         state.interrupted = self.interrupted
         logging.basicConfig(level=logging.INFO if state.verbose else logging.ERROR, format="%(levelname)s %(message)s")
         signal.signal(signal.SIGTERM, signal.default_int_handler)  # SIGTERM cleans up like Ctrl-C
-        return super().invoke(ctx)
+        with interrupts_repeated():
+            return super().invoke(ctx)
+
+
+@contextmanager
+def interrupts_repeated() -> Iterator[None]:
+    """Ctrl-C is raised again where Python would ignore it: in a call from C, as Numba makes while it loads a kernel."""
+    others = sys.unraisablehook
+
+    def hook(ignored: Any) -> None:
+        if ignored.exc_type is KeyboardInterrupt:  # as SIGTERM, because background jobs ignore SIGINT
+            Timer(0.01, signal.raise_signal, [signal.SIGTERM]).start()
+        else:
+            others(ignored)
+
+    sys.unraisablehook = hook
+    try:
+        yield
+    finally:
+        sys.unraisablehook = others
 
 
 def examples(*lines: str) -> str:

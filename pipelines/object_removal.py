@@ -13,12 +13,12 @@ from vidinpaint.stages.mask_fit import FitMasks, MeasureFit
 from vidinpaint.stages.original import KeepOriginal
 from vidinpaint.stages.plan import MakePlan
 from vidinpaint.stages.propagate import Propagate
-from vidinpaint.stages.reference_frames import CompleteReferenceFrames
+from vidinpaint.stages.reference_frames import CompleteWithoutShadows
 from vidinpaint.stages.replaced_surroundings import MeetSurroundings
 from vidinpaint.stages.resting import FindMoving, PropagateAtRest
 from vidinpaint.stages.scan import Scan
 from vidinpaint.stages.sequences import CHECK_AND_WRITE, CROP
-from vidinpaint.stages.shadows import FindShadows, IncludeShadows, LiftShadow, MatchExposureOnce
+from vidinpaint.stages.shadows import ChooseShadows, FindShadows, IncludeShadows, LiftShadow, MatchExposureOnce
 from vidinpaint.stages.thin_parts import WeighThinParts
 from vidinpaint.stages.things_behind import ShowThingsBehind
 
@@ -29,7 +29,8 @@ graph = Graph(
     mask_fit=MeasureFit(),
     masks=FitMasks(),
     plan=MakePlan(),
-    reference_frames=CompleteReferenceFrames(),
+    shadow_search=ChooseShadows(),
+    reference_frames=CompleteWithoutShadows(),
     clip=Decode(),
     object_mask=ReadMask(),
     shadows=FindShadows(),

@@ -2,12 +2,9 @@
 
 import numpy as np
 
+import vidinpaint
 from tests.scenes import box_masks, pan
-from vidinpaint.masks.fit import MaskFit
-from vidinpaint.planning.timeline import Timeline
 from vidinpaint.propagation.things_beside import ThingsBeside
-from vidinpaint.stages.shadows import FindShadows
-from vidinpaint.video.arrays.reader import ArrayReader
 
 T, H, W = 12, 120, 160
 GROUND = pan(T, H, W, 0.0)
@@ -62,12 +59,9 @@ def test_the_masks_of_tracking_are_completed_and_others_are_not() -> None:
         masks[t, 40:70, x : x + 16] = True
         feet[t, 70:78, x + 2 : x + 8] = True
     frames[masks | feet] = (250, 20, 20)  # no shadow has this colour
-    with ArrayReader(frames) as reader:
-        clip = reader.read(np.arange(T), 0, T)
-    timeline = Timeline(clip.pts, clip.time_base, ((0, T),), np.zeros(T, np.float32))
     tracked, given = (
-        FindShadows()(reader, timeline, clip, masks, fit).mask
-        for fit in (MaskFit(follows=True, tracked=True), MaskFit())
+        (vidinpaint.inpaint(frames, masks, settings=settings) != frames).any(-1)
+        for settings in (["mask_fit.tracked=true", "mask_fit.on=false"], ["mask_fit.on=false"])
     )
     assert tracked[masks].all()
     assert tracked[feet].mean() > 0.95

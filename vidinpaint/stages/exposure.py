@@ -1,5 +1,6 @@
 """MatchExposure, CompensateExposure and RestoreExposure: the frames of a window have one exposure while inpainted."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import ClassVar
 
@@ -26,13 +27,17 @@ class MatchExposure(Settings):
     phase: ClassVar[Phase] = "compute"
 
     def __call__(self, clip: Clip, mask: np.ndarray, crop_mask: np.ndarray) -> Levels:
-        return exposure_of(clip, mask) if self.on and crop_mask.any() else Levels.none(len(clip))
+        return exposure_of(thumbnails_of(clip, mask)) if self.on and crop_mask.any() else Levels.none(len(clip))
 
 
-def exposure_of(clip: Clip, masks: np.ndarray) -> Levels:
-    """The exposure of every frame, measured outside the masks bool (T, H, W)."""
+def thumbnails_of(clip: Clip, masks: np.ndarray) -> list[Thumbnail]:
+    """Those of all frames, without what is under the masks bool (T, H, W)."""
     size = thumbnail_size(clip.height, clip.width)
-    thumbnails = in_threads(lambda t: Thumbnail.of(*downscaled_rgb(clip, t, masks[t], size)), range(len(clip)))
+    return in_threads(lambda t: Thumbnail.of(*downscaled_rgb(clip, t, masks[t], size)), range(len(clip)))
+
+
+def exposure_of(thumbnails: Sequence[Thumbnail]) -> Levels:
+    """The exposure of every frame."""
     with one_opencv_thread():
         return match_exposure(thumbnails, Dis().between)
 

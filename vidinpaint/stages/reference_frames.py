@@ -22,6 +22,7 @@ from vidinpaint.reference_frames.clean_plates import noise_of, parse_plates, pla
 from vidinpaint.reference_frames.frame_selection import select_frames
 from vidinpaint.reference_frames.passing_things import passing_in
 from vidinpaint.reference_frames.reference_set import ReferenceSet
+from vidinpaint.stages.shadow_search import ShadowSearch
 from vidinpaint.stages.uses_inpainters import (
     UsesInpainters,
     curation_setting,
@@ -29,12 +30,17 @@ from vidinpaint.stages.uses_inpainters import (
     image_synthesis,
     inpainter_classes,
 )
+from vidinpaint.stages.wider_view import pieces
 from vidinpaint.video.pixels.colour import rgb_from_planes
 from vidinpaint.video.readers import Reader
 
 MAX_BYTES = 300e6  # of the reference frames of one shot
 PIXEL_BYTES = 12  # float32 RGB
 MIN_FRAMES = 4
+SEEN, TOGETHER = (
+    16,
+    60,
+)  # frames that a search for shadows sees beside reference frames, and between those that share it
 AROUND, EVERY = 8, 4  # frames before and after a reference frame that tell what passes by, and steps between them
 
 
@@ -67,6 +73,11 @@ class CompleteReferenceFrames(UsesInpainters):
         return inpainter_classes(ImageInpainter)
 
     def __call__(self, reader: Reader, mask_fit: MaskFit, masks: Masks, plan: Plan, shot: int) -> ReferenceSet:
+        return self._of_shot(reader, mask_fit, masks, plan, shot)
+
+    def _of_shot(
+        self, reader: Reader, mask_fit: MaskFit, masks: Masks, plan: Plan, shot: int, search: ShadowSearch | None = None
+    ) -> ReferenceSet:
         start, stop = plan.shots[shot]
 
         def read() -> Sequence[ShotFrame]:
@@ -79,7 +90,11 @@ class CompleteReferenceFrames(UsesInpainters):
                     clip = own_reader.read(plan.pts, *span)
                     passing.append(_passing(clip, masks.read(*span), index))
                     clips.append(_single(clip, index))
-            frames = _shot_frames(clips, [masks.read(index, index + 1) for index in selected], passing)
+            if search and search.is_on and stop - start > 1:
+                hidden = _with_shadows(search, reader, masks, plan, shot, selected)
+            else:
+                hidden = np.concatenate([masks.read(index, index + 1) for index in selected])
+            frames = _shot_frames(clips, hidden, passing)
             return [*frames, *self._plate_frames(reader, plan, shot, frames[0])]
 
         return ReferenceSet(read, self._synthesis(), bool(self.clean_plates))
@@ -99,6 +114,34 @@ class CompleteReferenceFrames(UsesInpainters):
             plate_frame(plate, start - 1 - number, info.width, info.height, info.turn, noise)
             for number, plate in enumerate(plates)
         ]
+
+
+@dataclass(frozen=True)
+class CompleteWithoutShadows(CompleteReferenceFrames):
+    """Completes frames spread over a shot, without the object's shadows: first from each other, then with an inpainter.
+
+    A window that takes the ground under a shadow from them would otherwise get that shadow back.
+    """
+
+    def __call__(  # type: ignore[override]
+        self, reader: Reader, mask_fit: MaskFit, masks: Masks, plan: Plan, shadow_search: ShadowSearch, shot: int
+    ) -> ReferenceSet:
+        return self._of_shot(reader, mask_fit, masks, plan, shot, shadow_search)
+
+
+def _with_shadows(
+    search: ShadowSearch, reader: Reader, masks: Masks, plan: Plan, shot: int, selected: Sequence[int]
+) -> np.ndarray:
+    """bool (n, H, W): the masks of some frames of a shot; frames that are close together share one search."""
+    start, stop = plan.shots[shot]
+    found = {index: masks.read(index, index + 1) for index in selected}
+    left = sorted(index for index in selected if found[index].any())
+    while left:
+        group = [index for index in left if index < left[0] + TOGETHER]
+        del left[: len(group)]
+        shadows = search(pieces(reader, masks, plan, max(start, group[0] - SEEN), min(stop, group[-1] + SEEN + 1)))
+        found |= {index: shadows.beside(index, found[index]).mask for index in group}
+    return np.concatenate([found[index] for index in selected])
 
 
 def _max_frames(reader: Reader) -> int:
@@ -123,12 +166,9 @@ def _passing(clip: Clip, masks: np.ndarray, index: int) -> np.ndarray | None:
     return passing_in(np.stack(frames), masks[chosen], number // EVERY)
 
 
-def _shot_frames(
-    clips: Sequence[Clip], masks: Sequence[np.ndarray], passing: Sequence[np.ndarray | None]
-) -> list[ShotFrame]:
+def _shot_frames(clips: Sequence[Clip], mask: np.ndarray, passing: Sequence[np.ndarray | None]) -> list[ShotFrame]:
     """Frames, one per clip, with their masks and the pixels around these that the object's colours have mixed with."""
     whole = Box(0, 0, clips[0].width, clips[0].height)
-    mask = np.concatenate(masks)
     mask = dilate(mask, fringe_width([rgb_from_planes(clip, whole)[0] for clip in clips], mask))
 
     def shot_frame(number: int) -> ShotFrame:

@@ -145,7 +145,9 @@ class RedoSession:
             notes = [*others.notes, *notes]
         elif grow := self._change.grow:
             others = old.edited((), lambda start, stop, masks: grown(masks, grow))
-        return {**dict.fromkeys(graph.names("plan"), old.replaced(*span, others)), **kept.values}, notes
+        names = graph.names("plan")
+        up_to_masks = names[: names.index(MASKS) + 1]  # these lead to the masks, and need not be made again
+        return {**dict.fromkeys(up_to_masks, old.replaced(*span, others)), **kept.values}, notes
 
     def _join(self, plan: Plan, new: Iterable[Window], span: Range) -> Plan:
         """The plan of the new result; the records of what stays are those of its windows from now on."""

@@ -22,12 +22,14 @@ class UprightPicture:
     turn: Turn
 
     @classmethod
-    def of(cls, size: tuple[int, int], whole: Box, part: Box, turn: Turn) -> "UprightPicture":
-        """whole: a frame at full size; part: what of it lies between black bars."""
-        width, height = size
-        left, right = ceil(part.x * width / whole.width), (part.x + part.width) * width // whole.width
-        top, bottom = ceil(part.y * height / whole.height), (part.y + part.height) * height // whole.height
-        return cls(size, Box(left, top, max(1, right - left), max(1, bottom - top)), turn)
+    def of(cls, width: int, height: int, picture: Box | None, turn: Turn, longest: int) -> "UprightPicture":
+        """Of frames of this size; picture: their part between black bars, if any; longest: its longer side at most."""
+        part = picture or Box(0, 0, width, height)
+        scale = min(1.0, longest / max(part.width, part.height))
+        across, down = max(1, round(width * scale)), max(1, round(height * scale))
+        left, right = ceil(part.x * across / width), (part.x + part.width) * across // width
+        top, bottom = ceil(part.y * down / height), (part.y + part.height) * down // height
+        return cls((across, down), Box(left, top, max(1, right - left), max(1, bottom - top)), turn)
 
     @property
     def height(self) -> int:

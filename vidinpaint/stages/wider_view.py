@@ -1,0 +1,42 @@
+"""`wider_view`: the frames of a window and more of its shot, for a stage that keeps only small pictures of them.
+
+Windows of large frames are short, and the ground under a slow shadow may show in none of their frames.
+"""
+
+from collections.abc import Iterator
+from itertools import pairwise
+
+import numpy as np
+
+from vidinpaint.core.clip import Clip
+from vidinpaint.core.window import Plan, Window
+from vidinpaint.masks.masks import Masks
+from vidinpaint.video.readers import Reader
+
+FRAMES = 40  # that are seen at least, if the shot has them
+PIECE = 8  # frames that are read at once
+
+
+def wider_view(
+    reader: Reader, masks: Masks, plan: Plan, window: Window, clip: Clip, mask: np.ndarray
+) -> Iterator[tuple[Clip, np.ndarray]]:
+    """Pieces of the clip with their masks bool (T, H, W), in order; one of them is the window's own `clip` and `mask`.
+
+    Nothing is added beyond a frame without a mask, which shows all that was hidden.
+    """
+    start, stop = plan.shots[window.shot]
+    start, stop = start if mask[0].any() else window.read_start, stop if mask[-1].any() else window.read_stop
+    missing = max(0, FRAMES - len(clip))
+    after = min(stop - window.read_stop, missing - min(window.read_start - start, missing // 2))
+    before = min(window.read_start - start, missing - after)
+    yield from pieces(reader, masks, plan, window.read_start - before, window.read_start)
+    yield clip, mask
+    yield from pieces(reader, masks, plan, window.read_stop, window.read_stop + after)
+
+
+def pieces(reader: Reader, masks: Masks, plan: Plan, start: int, stop: int) -> Iterator[tuple[Clip, np.ndarray]]:
+    """The frames start:stop with their masks, a few at a time; the reader stays where it is."""
+    if start < stop:
+        with reader.reopen() as own_reader:
+            for piece in pairwise([*range(start, stop, PIECE), stop]):
+                yield own_reader.read(plan.pts, *piece), masks.read(*piece)

@@ -154,7 +154,7 @@ def test_memory_bounds_the_windows() -> None:
     assert max(map(len, bounded)) - min(map(len, bounded)) <= 1
 
 
-@pytest.mark.parametrize(("side", "lengths"), [(500, range(31, 60)), (840, range(24, 31))])
+@pytest.mark.parametrize(("side", "lengths"), [(500, range(31, 60)), (670, range(24, 36))])
 def test_frugal_windows_take_less_memory_but_keep_24_frames(side: int, lengths: range) -> None:
     masks, settings = (
         Masks({frame: (Box(500, 40, side // 2, side),) for frame in range(240)}),

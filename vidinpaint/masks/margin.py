@@ -2,7 +2,7 @@
 
 Masks are often made a little larger than their object. They leave no fringe then, but its shadow and the blur of its
 motion. Its edge runs along the border of the mask, at one depth all around: there the frame changes more across the
-border than along it, by 2.3 times or more under the masks of 18 objects, and by at most 1.6 under 260 imposed masks.
+border than along it, by 2.3 times or more under the masks of 18 of 21 objects, by at most 1.6 under 260 imposed masks.
 """
 
 import numpy as np

@@ -37,10 +37,8 @@ from vidinpaint.video.readers import Reader
 MAX_BYTES = 300e6  # of the reference frames of one shot
 PIXEL_BYTES = 12  # float32 RGB
 MIN_FRAMES = 4
-SEEN, TOGETHER = (
-    16,
-    60,
-)  # frames that a search for shadows sees beside reference frames, and between those that share it
+SEEN = 16  # frames before and after a reference frame in which its shadows are looked for
+TOGETHER = 60  # frames within which reference frames share that search
 AROUND, EVERY = 8, 4  # frames before and after a reference frame that tell what passes by, and steps between them
 
 

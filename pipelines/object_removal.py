@@ -1,6 +1,7 @@
 """Removes what the masks cover: propagates the background along the motion, synthesises once what no frame shows."""
 
 from vidinpaint.core.graph import Graph
+from vidinpaint.stages.check import Check
 from vidinpaint.stages.decode import Decode
 from vidinpaint.stages.detect import Detect
 from vidinpaint.stages.exposure import CompensateExposure, RestoreExposure
@@ -17,7 +18,7 @@ from vidinpaint.stages.reference_frames import CompleteWithoutShadows
 from vidinpaint.stages.replaced_surroundings import MeetSurroundings
 from vidinpaint.stages.resting import FindMoving, PropagateAtRest
 from vidinpaint.stages.scan import Scan
-from vidinpaint.stages.sequences import CHECK_AND_WRITE, CROP
+from vidinpaint.stages.sequences import CROP, JOIN_AND_WRITE
 from vidinpaint.stages.shadows import ChooseShadows, FindShadows, IncludeShadows, LiftShadow, MatchExposureOnce
 from vidinpaint.stages.thin_parts import WeighThinParts
 from vidinpaint.stages.things_behind import ShowThingsBehind
@@ -28,7 +29,7 @@ graph = Graph(
     given_masks=OpenMasks(),
     mask_fit=MeasureFit(),
     masks=FitMasks(),
-    plan=MakePlan(),
+    plan=MakePlan(blocks=True),
     shadow_search=ChooseShadows(),
     reference_frames=CompleteWithoutShadows(),
     clip=Decode(),
@@ -51,5 +52,6 @@ graph = Graph(
     inpainted=RestoreExposure(),
     with_grain=Finish(),
     finished=LiftShadow(),
-    **CHECK_AND_WRITE,
+    checked=Check(),
+    **JOIN_AND_WRITE,
 )

@@ -2,10 +2,8 @@
 
 from vidinpaint.core.graph import Graph
 from vidinpaint.stages.check import Check
-from vidinpaint.stages.composite import Composite
 from vidinpaint.stages.decode import Decode
 from vidinpaint.stages.detect import Detect
-from vidinpaint.stages.encode import Encode
 from vidinpaint.stages.exposure import CompensateExposure, MatchExposure, RestoreExposure
 from vidinpaint.stages.finish import Finish
 from vidinpaint.stages.flow import EstimateFlow
@@ -18,6 +16,7 @@ from vidinpaint.stages.propagate import Propagate
 from vidinpaint.stages.reference_frames import CompleteReferenceFrames
 from vidinpaint.stages.resting import FindMoving, PropagateAtRest
 from vidinpaint.stages.scan import Scan
+from vidinpaint.stages.sequences import JOIN_AND_WRITE
 from vidinpaint.stages.thin_parts import WeighThinParts
 from vidinpaint.stages.unblend import CropUnblended, CropUnknown, FuseUnblended, Unblend
 
@@ -47,6 +46,5 @@ graph = Graph(
     inpainted=RestoreExposure(),
     finished=Finish(),
     checked=Check(retries=False),  # under thin marks they gain nothing, at up to three times the time
-    result=Composite(),
-    segment=Encode(),
+    **JOIN_AND_WRITE,
 )

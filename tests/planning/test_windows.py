@@ -23,12 +23,13 @@ class Masks:
 
     frames: Mapping[int, tuple[Box, ...]]
     full: frozenset[int] = frozenset()
+    pixels: int = WIDTH * HEIGHT
 
     def boxes(self, index: int) -> tuple[Box, ...]:
         return (Box(0, 0, WIDTH, HEIGHT),) if index in self.full else self.frames.get(index, ())
 
     def share(self, index: int) -> float:
-        return 1.0 if index in self.full else sum(box.area for box in self.boxes(index)) / (WIDTH * HEIGHT)
+        return 1.0 if index in self.full else sum(box.area for box in self.boxes(index)) / self.pixels
 
 
 def _in_frames(*ranges: tuple[int, int]) -> Masks:
@@ -166,6 +167,23 @@ def test_frugal_windows_take_less_memory_but_keep_24_frames(side: int, lengths: 
     )
     assert max(map(len, frugal)) in lengths
     assert max(map(len, usual)) > max(map(len, frugal))
+
+
+@pytest.mark.parametrize(
+    ("scale", "side", "thick", "block"), [(1, 100, True, 1), (1, 670, True, 2), (2, 670, True, 4), (1, 670, False, 1)]
+)
+def test_thick_masks_in_large_frames_get_blocks_instead_of_short_windows(
+    scale: int, side: int, thick: bool, block: int
+) -> None:
+    box = Box(500 * scale, 40 * scale, side * scale // 2, side * scale)
+    masks = Masks(dict.fromkeys(range(240), (box,)), pixels=1920 * 1080 * scale**2)
+    frames, settings = (1920 * scale, 1080 * scale, 3_110_400 * scale**2), WindowSettings(memory=4000)
+    without, chosen = (
+        make_windows([(0, 240)], masks, *frames, settings, large=True, frugal=True, are_thick=each)
+        for each in (None, lambda _: thick)
+    )
+    assert {window.block for window in chosen} == {block}
+    assert len(chosen) < 0.7 * len(without) if block > 1 else chosen == without
 
 
 def test_windows_without_masks_keep_to_the_memory() -> None:

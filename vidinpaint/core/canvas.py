@@ -28,6 +28,8 @@ class Canvas:
     doubted   bool (T, H, W): pixels that may show what passes by, and tell nothing about the background beside them.
               Default: None, no such pixels
     strain    uint8 (T, H, W): how much the flow has deformed what was propagated, in per cent. Default: None, not known
+    luma      int16 (T, H * block, W * block), where the pixels are blocks: see `propagation/full_size_luma.py`.
+              Default: None, they are not
     """
 
     pixels: np.ndarray
@@ -35,6 +37,7 @@ class Canvas:
     mismatch: np.ndarray | None = None
     doubted: np.ndarray | None = None
     strain: np.ndarray | None = None
+    luma: np.ndarray | None = None
 
     def __post_init__(self) -> None:
         if self.pixels.dtype != np.float32 or self.pixels.shape != (*self.source.shape, 3):
@@ -43,6 +46,11 @@ class Canvas:
             )
         if self.source.dtype != np.uint8:
             raise ValueError(f"expected a uint8 source map, found {self.source.dtype}")
+
+    @property
+    def block(self) -> int:
+        """Pixels of the frames along a side of one of its own: 1, unless it has `luma`."""
+        return 1 if self.luma is None else self.luma.shape[1] // self.source.shape[1]
 
     @property
     def unfilled(self) -> np.ndarray:
@@ -66,4 +74,4 @@ class Canvas:
 
     def synthesised(self, pixels: np.ndarray) -> "Canvas":
         """A canvas with `pixels`, float32 (T, H, W, 3), whose unfilled pixels are marked as synthesised."""
-        return Canvas(pixels, self.source_with(Source.SYNTHESISED, self.unfilled))
+        return Canvas(pixels, self.source_with(Source.SYNTHESISED, self.unfilled), luma=self.luma)

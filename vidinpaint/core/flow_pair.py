@@ -11,6 +11,7 @@ from vidinpaint.core.window import Box
 NOT_FOLLOWED = np.float32(1e6)  # forward-backward error where no flow was estimated, or the picture is replaced
 CAMERA_RESTS = 0.02  # pixels per frame of `camera_motion` below which the camera is static
 GRID = 8  # pixels between the samples of which it is the median
+_PER_PAIR = ("forward", "backward", "forward_error", "backward_error", "static")
 
 
 def camera_motion(flow: np.ndarray) -> np.ndarray:
@@ -66,9 +67,12 @@ class FlowPair:
     def cut(self, frames: slice) -> "FlowPair":
         """The flow between some consecutive frames; `frames` is a slice with start and stop."""
         pairs = slice(frames.start, max(frames.start, frames.stop - 1))
-        names = ("forward", "backward", "forward_error", "backward_error", "static")
         passing = None if self.passing is None else self.passing[frames]
-        return replace(self, passing=passing, **{name: getattr(self, name)[pairs] for name in names})
+        return replace(self, passing=passing, **{name: getattr(self, name)[pairs] for name in _PER_PAIR})
+
+    def copy(self) -> "FlowPair":
+        """With arrays of its own; without `passing`."""
+        return replace(self, passing=None, **{name: getattr(self, name).copy() for name in _PER_PAIR})
 
     def scaled(self, step: int) -> "FlowPair":
         """The flow of frames that are `step` times as large; it takes over the arrays, and changes them."""

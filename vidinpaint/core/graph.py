@@ -11,7 +11,7 @@ as `name: ClassVar[str] = "decode"`; without one it is the name of the value. It
     read      once per window; may run ahead of the others, in a separate thread
     compute   once per crop of a window
     merge     once per window, when all its crops are done; here a value made by a compute stage is the tuple of all
-              crops' values
+              crops' values, and `neighbours` leads to the windows before and after (`neighbours.py`)
     write     once per window, in order; may run behind the others, in a separate thread
 
 The stages run in the order in which they are written down. A stage whose class has `needs = "gpu"` runs on
@@ -37,7 +37,7 @@ RUNNER_INPUTS: dict[Phase, tuple[str, ...]] = {
     "shot": ("shot",),
     "read": ("window",),
     "compute": ("crop",),
-    "merge": (),
+    "merge": ("neighbours",),
     "write": ("writer",),
 }
 """The values that the runner provides from each phase on; no stage may make a value of such a name."""

@@ -59,6 +59,12 @@ class Box:
         """A box of the same size, so many pixels farther right and down."""
         return Box(self.x + dx, self.y + dy, self.width, self.height)
 
+    def in_pixels(self, block: int, crop: "Box") -> "Box":
+        """The pixels of the frame that a box holds which is counted in the blocks of a crop; see `Window.block`."""
+        x, y = block * self.x, block * self.y
+        width, height = min(block * self.width, crop.width - x), min(block * self.height, crop.height - y)
+        return Box(crop.x + x, crop.y + y, width, height)
+
     def overlaps(self, other: "Box") -> bool:
         """Whether the boxes have a pixel in common."""
         common_x = self.x < other.x + other.width and other.x < self.x + self.width
@@ -74,6 +80,7 @@ class Window:
     shot   number of the shot that it lies in
     crops  rectangles that are worked on: they do not overlap, and hold all masks of the frames start:stop; none where
            nothing is to be inpainted
+    block  side of the squares of pixels that are inpainted as one, and get their detail afterwards: 1, 2, 4 ...
 
     Frames are counted from the first one that is processed, and ranges are half-open. A window never crosses a cut.
     """
@@ -85,6 +92,7 @@ class Window:
     read_start: int
     read_stop: int
     crops: tuple[Box, ...] = ()
+    block: int = 1
 
     def __post_init__(self) -> None:
         if not 0 <= self.read_start <= self.start < self.stop <= self.read_stop:
@@ -109,7 +117,7 @@ class Window:
         if start >= stop:
             return None
         read = (self.read_start, self.read_stop) if self.crops else (start, stop)
-        return Window(self.index, self.shot, start, stop, *read, self.crops)
+        return Window(self.index, self.shot, start, stop, *read, self.crops, self.block)
 
 
 @dataclass(frozen=True)
@@ -141,6 +149,14 @@ class Plan:
 
     def __len__(self) -> int:
         return len(self.pts)
+
+    def next_to(self, window: Window, side: int) -> Window | None:
+        """The window just before (side -1) or after (1) one of the plan, if both inpaint the same shot."""
+        if not 0 <= window.index + side < len(self.windows):
+            return None
+        other = self.windows[window.index + side]
+        touches = other.stop == window.start or other.start == window.stop
+        return other if touches and other.shot == window.shot and other.crops and window.crops else None
 
     def with_unknown_beside(self, shot: int) -> Range:
         """The frames of a shot, and those up to the next ones on each side, which may belong to it."""

@@ -13,6 +13,9 @@ from vidinpaint.numerics.threads import frame_by_frame
 
 MIN_KNOWN = 0.5  # share of the pixels of a block
 LONGEST = 960  # pixels: the motion of frames with a longer side is estimated on downscaled frames
+IN_BLOCKS = 2 / 3
+"""Of that, where a window is inpainted in blocks: under large objects, flow of 480 pixels was as good as that of 960
+in three clips, and takes a quarter of the memory; that of 320 was worse."""
 
 
 def downscaling_steps(width: int, height: int, longest: int) -> int:

@@ -20,6 +20,25 @@ def block_means(picture: np.ndarray, side: int) -> np.ndarray:
     return np.asarray(cv2.resize(whole, size, interpolation=cv2.INTER_AREA))
 
 
+def block_any(masks: np.ndarray, side: int) -> np.ndarray:
+    """bool (T, h, w): the blocks of side x side pixels in which masks bool (T, H, W) mark anything."""
+    if side == 1:
+        return masks
+    return np.stack([block_means(mask.view(np.uint8) * np.uint8(255), side) > 0 for mask in masks])
+
+
+def repeated(blocks: np.ndarray, side: int, height: int | None = None, width: int | None = None) -> np.ndarray:
+    """Values (..., h, w) for each pixel of their blocks, up to a height and a width. Default: of all whole blocks."""
+    if side == 1:
+        return blocks
+    return np.ascontiguousarray(blocks.repeat(side, -1).repeat(side, -2)[..., :height, :width])
+
+
+def enlarged(picture: np.ndarray, side: int) -> np.ndarray:
+    """A picture float32 (h, w) or (h, w, C) of blocks with side x side pixels for each; cubic."""
+    return np.asarray(cv2.resize(picture, None, fx=side, fy=side, interpolation=cv2.INTER_CUBIC))
+
+
 def warped(picture: np.ndarray, flow: np.ndarray, border: int = cv2.BORDER_REPLICATE) -> np.ndarray:
     """What a picture float32 (H, W) or (H, W, C) shows where flow float32 (H, W, 2) leads from each pixel; bilinear.
 

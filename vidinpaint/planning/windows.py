@@ -5,7 +5,7 @@ crops is limited, so that the memory of a run does not depend on the length of t
 """
 
 import logging
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Protocol
 
@@ -14,6 +14,7 @@ import numpy as np
 from vidinpaint.core.errors import MaskCoverageError
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box, Window
+from vidinpaint.flow.downscaling import IN_BLOCKS, LONGEST, downscaling_steps
 from vidinpaint.planning.crops import find_crops
 from vidinpaint.planning.spans import Span, find_spans, split_at_gaps
 
@@ -28,6 +29,9 @@ FREE_SHARE, LEAST_MEMORY = 2 / 3, 400.0  # of what is free, below which windows 
 LARGE_MEMORY, LONG_ENOUGH = 2000.0, 24
 """Where no limit is given, windows of large frames take at most so many 1e6 bytes, as long as they keep so many frames:
 other programs, and other workers, need memory, too."""
+SHORT = 64  # frames; rather than be shorter for want of memory, windows of large frames are inpainted in blocks
+LONGEST_IN_BLOCKS = 1280  # blocks of the longer side of a frame, from which on they may be larger than 2 x 2 pixels
+FULL_SIZE_BYTES = 5  # per crop pixel where blocks are inpainted: luma and masks
 REACH = 16  # frames for which the background stays in view as the camera moves; 8 cost 3.7 dB on a fast pan
 
 
@@ -90,6 +94,7 @@ def make_windows(
     large: bool = False,
     picture: Box | None = None,
     frugal: bool = False,
+    are_thick: Callable[[int], bool] | None = None,
 ) -> tuple[Window, ...]:
     """Windows, in order, such that each frame of the shots belongs to one of them.
 
@@ -100,11 +105,12 @@ def make_windows(
     large         whether flow is estimated on downscaled frames. Default: False
     picture       the part of the frames between black bars. Default: None, there are none
     frugal        whether to stay within `LARGE_MEMORY` where windows keep `LONG_ENOUGH` frames. Default: False
+    are_thick     whether the masks of a frame may be inpainted in blocks, see `Window.block`. Default: None, none may
 
     The crops of a window hold all masks of its own frames; a window without masks reads no context.
     Raises MaskCoverageError where masks cover a shot completely.
     """
-    planner = _Planner(masks, width, height, frame_bytes, settings, motion, large, picture, frugal)
+    planner = _Planner(masks, width, height, frame_bytes, settings, motion, large, picture, frugal, are_thick)
     windows: list[Window] = []
     for shot, (start, stop) in enumerate(shots):
         planner.check_known_pixels(start, stop)
@@ -113,10 +119,14 @@ def make_windows(
     return tuple(windows)
 
 
-def window_bytes(window: Window, frame_bytes: int, large: bool) -> int:
-    """Bytes that the frames and crops of a window take at the peak; frame_bytes and large as for `make_windows`."""
-    crop_bytes = CROP_BYTES + (0 if large else FLOW_BYTES)
-    return FRAME_COPIES * frame_bytes * (window.read_stop - window.read_start) + crop_bytes * window.crop_pixels
+def window_bytes(window: Window, frame_bytes: int, width: int, height: int) -> int:
+    """Bytes that the frames and crops of a window take at the peak; the parameters as for `make_windows`."""
+    frames, block = frame_bytes * (window.read_stop - window.read_start), window.block
+    longest = LONGEST if block == 1 else int(IN_BLOCKS * LONGEST)
+    crop_bytes = CROP_BYTES + (0 if downscaling_steps(width // block, height // block, longest) else FLOW_BYTES)
+    if block == 1:
+        return FRAME_COPIES * frames + crop_bytes * window.crop_pixels
+    return FRAME_COPIES // 2 * frames + (crop_bytes // block**2 + FULL_SIZE_BYTES) * window.crop_pixels
 
 
 @dataclass(frozen=True)
@@ -130,6 +140,7 @@ class _Planner:
     large: bool
     picture: Box | None
     frugal: bool
+    are_thick: Callable[[int], bool] | None
 
     @property
     def memory(self) -> float:
@@ -152,28 +163,44 @@ class _Planner:
         return [bool(self.masks.boxes(index)) for index in range(start, stop)]
 
     def _span_windows(self, shot: int, span: Span, start: int, stop: int) -> list[Window]:
+        """At full size, or else in the smallest blocks with which the windows need not be short."""
+        for block in self._blocks(span):
+            windows, length = self._longest(shot, span, start, stop, block)
+            if length >= min(SHORT, self.settings.length):
+                break
+        if (needed := max(map(self._bytes, windows)) / 1e6) > self.memory:
+            log.warning(
+                "frames %d to %d: windows of %d frames need %.0f MB, more than plan.memory = %g MB",
+                *(span[0], span[1] - 1, length, needed, self.memory),
+            )
+        return windows
+
+    def _blocks(self, span: Span) -> Iterator[int]:
+        yield 1
+        if self.large and self.are_thick and self.are_thick(max(range(*span[:2]), key=self.masks.share)):
+            steps = max(1, downscaling_steps(self.width, self.height, LONGEST_IN_BLOCKS))
+            yield from (2 << step for step in range(steps))
+
+    def _longest(self, shot: int, span: Span, start: int, stop: int, block: int) -> tuple[list[Window], int]:
+        """The longest windows within the limits, or else the shortest of all; and the most frames that they may own."""
         length, context = self.settings.length, self.settings.context
-        allowed: list[Window] = []  # the shortest ones so far within the limit
+        allowed: tuple[list[Window], int] | None = None  # the shortest ones so far within `memory`
         while True:
             pieces = split_at_gaps(self._masked(*span[:2]), span[0], length, context)
-            windows = [self._window(shot, piece, start, stop, context) for piece in pieces]
+            windows = [self._window(shot, piece, start, stop, context, block) for piece in pieces]
             needed, longest = max(map(self._bytes, windows)) / 1e6, max(map(len, windows))
             if allowed and longest < LONG_ENOUGH:
                 return allowed
             if needed <= self.memory:
-                allowed = windows
+                allowed = windows, length
                 if not self.frugal or needed <= LARGE_MEMORY or longest < LONG_ENOUGH:
-                    return windows
+                    return allowed
             elif length <= MIN_LENGTH and context <= MIN_CONTEXT:
-                log.warning(
-                    "frames %d to %d: windows of %d frames need %.0f MB, more than plan.memory = %g MB",
-                    *(span[0], span[1] - 1, length, needed, self.memory),
-                )
-                return windows
+                return windows, length
             length = min(length, max(MIN_LENGTH, length * 4 // 5))
             context = min(context, max(MIN_CONTEXT, context * 4 // 5))
 
-    def _window(self, shot: int, piece: tuple[int, int], start: int, stop: int, context: int) -> Window:
+    def _window(self, shot: int, piece: tuple[int, int], start: int, stop: int, context: int, block: int) -> Window:
         first, last = piece
         masks = map(self.masks.boxes, range(first, last))
         reach = self._reach(first, last)
@@ -184,7 +211,7 @@ class _Planner:
             return Window(0, shot, first, last, first, last)
         read_start = self._first_clear(first, max(start, first - context))
         read_stop = self._first_clear(last - 1, min(stop, last + context) - 1) + 1
-        return Window(0, shot, first, last, read_start, read_stop, crops)
+        return Window(0, shot, first, last, read_start, read_stop, crops, block)
 
     def _first_clear(self, edge: int, limit: int) -> int:
         """From a window's first or last frame to the limit, the first frame without a mask, or else the limit.
@@ -206,4 +233,4 @@ class _Planner:
         return round(REACH * float(np.quantile(self.motion[first + 1 : last], 0.9)) * self.height)
 
     def _bytes(self, window: Window) -> int:
-        return window_bytes(window, self.frame_bytes, self.large)
+        return window_bytes(window, self.frame_bytes, self.width, self.height)

@@ -35,7 +35,7 @@ def close_borders(canvas: Canvas, reach: float) -> Canvas:
             pixels[region] = _closed(pixels[region], inpainted[region] & ground, ~inpainted[region] & ground, reach)
 
     in_threads(close, range(len(pixels)))
-    return Canvas(pixels, canvas.source)
+    return Canvas(pixels, canvas.source, luma=canvas.luma)
 
 
 def _closed(frame: np.ndarray, mask: np.ndarray, known: np.ndarray, reach: float) -> np.ndarray:

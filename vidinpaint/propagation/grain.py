@@ -79,7 +79,7 @@ def add_grain(
             view[:] = pixels_where(deviation > 0, np.clip(view + per_channel(deviation) * added, 0, 1), view)
 
     in_threads(add, range(len(missing)))
-    return Canvas(pixels, canvas.source)
+    return Canvas(pixels, canvas.source, luma=canvas.luma)
 
 
 def measure_noise(pixels: np.ndarray, inpainted: np.ndarray, flow: FlowPair | None = None) -> Noise | None:

@@ -8,6 +8,7 @@ from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.numerics.mask_pixels import MaskPixels
 from vidinpaint.numerics.morphology import areas
 from vidinpaint.propagation.agreement import local_difference
+from vidinpaint.propagation.full_size_luma import propagate_luma
 from vidinpaint.propagation.fuse import candidate_weights, fuse, has_any
 from vidinpaint.propagation.lasting_sources import prefer_lasting
 from vidinpaint.propagation.mismatch import measure_mismatch
@@ -26,16 +27,18 @@ def propagate(
     flow: FlowPair,
     frames: slice = ALL,
     mismatch: np.ndarray | None = None,
+    luma: np.ndarray | None = None,
 ) -> np.ndarray:
     """Propagate, in place, what any frame shows: first along consistent flow, then the rest along inconsistent flow.
 
     pixels float32 (T, H, W, 3), unknown bool (T, H, W): set to False where a pixel was found. Pixels found in the
     strict round are known to the lenient one. frames: those to complete; the others are only sources.
-    mismatch: see `measure_mismatch`; default: not measured. Returns the strain, see `drop_strained`.
+    mismatch: see `measure_mismatch`; default: not measured. luma: see `full_size_luma.py`; default: there is none.
+    Returns the strain, see `drop_strained`.
     """
     strain = np.zeros(unknown.shape, np.uint8)
     for threshold in (STRICT, LENIENT):
-        propagate_once(pixels, unknown, flow, threshold, frames, strain, mismatch)
+        propagate_once(pixels, unknown, flow, threshold, frames, strain, mismatch, luma=luma)
     return strain
 
 
@@ -48,6 +51,7 @@ def propagate_once(
     strain: np.ndarray | None = None,
     mismatch: np.ndarray | None = None,
     doubted: np.ndarray | None = None,
+    luma: np.ndarray | None = None,
 ) -> None:
     """One round of `propagate` at one threshold.
 
@@ -59,7 +63,7 @@ def propagate_once(
     for part in parts:
         mask_pixels = MaskPixels.of(unknown, part)
         if len(mask_pixels):
-            _propagate_part(pixels, hidden, unknown, mask_pixels, flow, threshold, strain, mismatch)
+            _propagate_part(pixels, hidden, unknown, mask_pixels, flow, threshold, strain, mismatch, luma)
 
 
 def _parts(unknown: np.ndarray, frames: slice) -> list[slice]:
@@ -79,6 +83,7 @@ def _propagate_part(
     threshold: float,
     strain: np.ndarray | None,
     mismatch: np.ndarray | None,
+    luma: np.ndarray | None,
 ) -> None:
     """As `propagate_once`, for the given mask pixels; `hidden` bool (T, H, W): pixels that are no sources."""
     index = mask_pixels.index_map(unknown.shape)
@@ -93,6 +98,8 @@ def _propagate_part(
         drop_strained(mask_pixels, candidates, difference, weights, strain)
     if mismatch is not None:
         measure_mismatch(pixels, hidden, mask_pixels, candidates, weights, mismatch)
+    if luma is not None:
+        propagate_luma(luma, hidden, mask_pixels, candidates, weights)
     fused = fuse(candidates, weights)
     close_seams(pixels, hidden, mask_pixels, index, candidates, weights, fused, difference, flow.background)
     mask_pixels.write(~has_any(weights), unknown)

@@ -22,14 +22,21 @@ MIN_EQUAL_SHARE = 0.5
 MAX_SHIFT = 0.05  # pixels; a camera on a tripod had at most .05, one held still by hand .1 and more
 
 
-def propagate_at_rest(pixels: np.ndarray, unknown: np.ndarray, resting: np.ndarray | None = None) -> None:
+def propagate_at_rest(
+    pixels: np.ndarray, unknown: np.ndarray, resting: np.ndarray | None = None, luma: np.ndarray | None = None
+) -> None:
     """Fill, in place, unknown pixels at rest from the same place in the nearest frames before and after.
 
     pixels float32 (T, H, W, 3) in [0, 1], unknown bool (T, H, W): set to False where a pixel was found.
     resting: as `resting_places` returns it. Default: found here
+    luma: see `full_size_luma.py`. Default: there is none
     """
     resting = resting_places(pixels, unknown) if resting is None else resting
-    run_in_ranges(_fill, unknown.shape[1], resting, pixels, unknown)
+    T, H, W = unknown.shape
+    if luma is not None:
+        block = luma.shape[1] // H
+        run_in_ranges(_fill, H, resting, luma.reshape(T, H, block, W, block), unknown.copy())
+    run_in_ranges(_fill, H, resting, pixels[:, :, None], unknown)
 
 
 def resting_places(frames: np.ndarray, masks: np.ndarray) -> np.ndarray:
@@ -90,7 +97,7 @@ def _median(start, stop, greys, masks, typical):  # type: ignore[no-untyped-def]
 
 @kernel
 def _fill(start, stop, resting, pixels, unknown):  # type: ignore[no-untyped-def]
-    """Fill the rows start to stop; between two sources, colours change evenly over time."""
+    """Fill the rows start to stop of pixels (T, H, lines, W, C); between two sources they change evenly over time."""
     T, _, W = unknown.shape
     for y in range(start, stop):
         is_needed = False
@@ -108,8 +115,9 @@ def _fill(start, stop, resting, pixels, unknown):  # type: ignore[no-untyped-def
                         continue
                     first, last = before if before >= 0 else t, t if t < T else before
                     share = np.float32(now - first) / np.float32(last - first) if last > first else np.float32(0)
-                    for c in range(3):
-                        early, late = pixels[first, y, x, c], pixels[last, y, x, c]
-                        pixels[now, y, x, c] = early + share * (late - early)
+                    for line in range(pixels.shape[2]):
+                        for c in range(pixels.shape[4]):
+                            early, late = pixels[first, y, line, x, c], pixels[last, y, line, x, c]
+                            pixels[now, y, line, x, c] = early + share * (late - early)
                     unknown[now, y, x] = False
                 before = t

@@ -35,6 +35,7 @@ def synthesise_remaining(
     doubted: np.ndarray | None = None,
     preference: np.ndarray | float = 1.0,
     strain: np.ndarray | None = None,
+    luma: np.ndarray | None = None,
 ) -> np.ndarray:
     """Inpaint all unknown pixels, in place; returns int16 (T, H, W): the key frame a pixel came from, -1 for none.
 
@@ -44,6 +45,7 @@ def synthesise_remaining(
     mismatch           as in `measure_mismatch`, 0 on key frames. Default: not measured
     doubted, strain    see `propagate_once`
     preference         float (T,): weights of the frames when key frames are selected. Default: all the same
+    luma               see `full_size_luma.py`; `inpaint` fills that of key frames. Default: there is none
     """
     origin = np.full(unknown.shape, -1, np.int16)
     enough = max(MIN_PIXELS, MIN_SHARE * int(areas(unknown).max()))
@@ -58,7 +60,7 @@ def synthesise_remaining(
         if mismatch is not None:
             set_matching(mismatch[key], unknown[key])
         unknown[key] = False
-        propagate_once(pixels, unknown, flow, LENIENT, strain=strain, mismatch=mismatch, doubted=doubted)
+        propagate_once(pixels, unknown, flow, LENIENT, strain=strain, mismatch=mismatch, doubted=doubted, luma=luma)
         origin[before & ~unknown] = key
         if np.count_nonzero(unknown) > (1 - MIN_YIELD) * np.count_nonzero(before):
             break

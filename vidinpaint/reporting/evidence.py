@@ -17,6 +17,7 @@ from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.core.clip import Clip
 from vidinpaint.core.window import Box, Plan, Window
 from vidinpaint.marks.placed import Marks
+from vidinpaint.numerics.resampling import repeated
 from vidinpaint.reporting.images import MAX_SIDE, jpeg, overlay, png, soften, upright
 from vidinpaint.video.arrays.writer import rgb8
 from vidinpaint.video.info import VideoInfo
@@ -183,6 +184,6 @@ def _source_map(window: Window, masks: np.ndarray, canvases: Sequence[Canvas]) -
     """uint8 (T, H, W): the `Source` of every pixel of the owned frames, `ORIGINAL` outside the masks."""
     source = np.zeros(masks.shape, np.uint8)
     for crop, canvas in zip(window.crops, canvases):
-        source[:, *crop.slices] = canvas.source
+        source[:, *crop.slices] = repeated(canvas.source, window.block, crop.height, crop.width)
     source *= masks
     return source

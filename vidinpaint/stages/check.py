@@ -19,9 +19,10 @@ from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box, Window
 from vidinpaint.flow.dis import Dis
 from vidinpaint.numerics.morphology import bounding_box
-from vidinpaint.numerics.resampling import resized_flow
+from vidinpaint.numerics.resampling import block_any, resized_flow
 from vidinpaint.numerics.threads import in_threads
-from vidinpaint.video.pixels.colour import luma_from_planes, luma_of, rgb_from_planes
+from vidinpaint.video.pixels.blocks import luma_in_blocks, rgb_in_blocks
+from vidinpaint.video.pixels.colour import luma_of
 from vidinpaint.video.readers import Reader
 
 PART = 8  # frames that are measured together: they take little memory, and a mask moves little in them
@@ -41,7 +42,8 @@ class Check(Settings):
     def __call__(
         self, reader: Reader, clip: Clip, mask: np.ndarray, crop: Box, finished: Canvas, window: Window
     ) -> CropCheck:
-        owned, crop_mask = clip.cut(window.start, window.stop), mask[window.owned][:, *crop.slices]
+        owned, whole_mask = clip.cut(window.start, window.stop), mask[window.owned][:, *crop.slices]
+        crop_mask = block_any(whole_mask, window.block)
 
         def part(start: int) -> list[FrameCheck]:
             frames, first = slice(start, start + PART + 1), window.start + start  # the last is compared with one more
@@ -50,22 +52,22 @@ class Check(Settings):
                 return []
             region = (frames, *box.slices)
             canvas, shown = Canvas(finished.pixels[region], finished.source[region]), owned.cut(first, first + PART + 1)
-            checks = _checks(shown, box.moved(crop.x, crop.y), crop_mask[region], canvas)
+            checks = _checks(shown, box.in_pixels(window.block, crop), window.block, crop_mask[region], canvas)
             return [check for check in checks if check.index < first + PART]
 
         checks = tuple(chain(*in_threads(part, range(0, len(owned), PART))))
-        return judge(checks, self.tolerance, _place(crop_mask, crop, clip, reader.info.turn))
+        return judge(checks, self.tolerance, _place(whole_mask, crop, clip, reader.info.turn))
 
 
-def _checks(clip: Clip, box: Box, masks: np.ndarray, finished: Canvas) -> list[FrameCheck]:
+def _checks(clip: Clip, box: Box, block: int, masks: np.ndarray, finished: Canvas) -> list[FrameCheck]:
     """Of a box of some frames as viewers will see it: the clip outside the masks, even where more was inpainted."""
-    luma = luma_from_planes(clip, box)
+    luma = luma_in_blocks(clip, box, block)
     for visible, mask, pixels in zip(luma, masks, finished.pixels):
         np.copyto(visible, luma_of(pixels, clip.colour), where=mask)
     checks = list(measure(luma, finished.source * masks, clip.first, _motion))
     if checks:  # one frame tells enough of this
         t = checks[0].index - clip.first
-        before = rgb_from_planes(clip.cut(clip.first + t, clip.first + t + 1), box)[0]
+        before = rgb_in_blocks(clip.cut(clip.first + t, clip.first + t + 1), box, block)[0]
         checks[0] = replace(checks[0], changed=changed(before, finished.pixels[t], masks[t]))
     return checks
 

@@ -11,8 +11,11 @@ from vidinpaint.core.canvas import Canvas
 from vidinpaint.core.clip import Clip
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import Settings, setting
-from vidinpaint.core.window import Window
-from vidinpaint.video.pixels.colour import composite_into_planes
+from vidinpaint.core.window import Box, Window
+from vidinpaint.numerics.morphology import bounding_box
+from vidinpaint.numerics.threads import in_threads
+from vidinpaint.propagation.detail import REACH, with_detail
+from vidinpaint.video.pixels.colour import composite_into_planes, luma_of
 
 
 @dataclass(frozen=True)
@@ -33,11 +36,35 @@ class Composite(Settings):
         if not window.crops:
             return owned
         planes = tuple(plane.copy() for plane in owned.planes)
+        result = replace(owned, planes=planes)
         for crop, canvas in zip(window.crops, finished):
             crop_mask = mask[window.owned][:, *crop.slices]
-            weight = self.weight(crop_mask)
-            composite_into_planes(planes, clip.format, clip.colour, crop, canvas.pixels, crop_mask, weight)
-        return replace(owned, planes=planes)
+            if canvas.luma is None:
+                weight = self.weight(crop_mask)
+                composite_into_planes(planes, clip.format, clip.colour, crop, canvas.pixels, crop_mask, weight)
+            else:
+                self._write_blocks(result, crop, canvas, crop_mask)
+        return result
+
+    def _write_blocks(self, result: Clip, crop: Box, canvas: Canvas, masks: np.ndarray) -> None:
+        """A frame at a time, and only around its mask: all of them at full size would take too much memory."""
+        block, whole_luma = canvas.block, canvas.luma
+        assert whole_luma is not None
+
+        def write(t: int) -> None:
+            around = bounding_box(canvas.source[t].astype(bool))
+            if not around:
+                return
+            around = around.expanded(REACH, REACH, *canvas.source.shape[:0:-1])
+            box = around.in_pixels(block, crop)
+            inside = box.within(crop)
+            luma = whole_luma[t, inside.y :, inside.x :][: block * around.height, : block * around.width]
+            blocks = canvas.pixels[t][around.slices]
+            pixels = with_detail(blocks, luma_of(blocks, result.colour), luma)[None, : box.height, : box.width]
+            planes, mask = tuple(plane[t : t + 1] for plane in result.planes), masks[t : t + 1, *inside.slices]
+            composite_into_planes(planes, result.format, result.colour, box, pixels, mask, self.weight(mask))
+
+        in_threads(write, range(len(masks)))
 
     def weight(self, mask: np.ndarray) -> np.ndarray | None:
         """Weight of the result float32 (T, h, w): 0 outside the mask, rising to 1 at `feather` pixels from its border.

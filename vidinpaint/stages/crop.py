@@ -8,9 +8,11 @@ import numpy as np
 from vidinpaint.core.clip import Clip
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import Settings, setting
-from vidinpaint.core.window import Box
+from vidinpaint.core.window import Box, Window
 from vidinpaint.masks.fringe import frames_to_measure, fringe_width
 from vidinpaint.numerics.morphology import dilate
+from vidinpaint.numerics.resampling import block_any
+from vidinpaint.video.pixels.blocks import rgb_in_blocks
 from vidinpaint.video.pixels.colour import rgb_from_planes
 
 
@@ -19,25 +21,26 @@ class CropMask(Settings):
     """Cuts out the mask of a crop, with the pixels around it that its colours have mixed with: bool (T, h, w).
 
     True = inpaint. A mask that follows an object tightly leaves a fringe of the object's colours. Such pixels are
-    inpainted too, so that they are not propagated, but only pixels of the mask itself are written.
+    inpainted too, so that they are not propagated, but only pixels of the mask itself are written. Where
+    the window is inpainted in blocks, so is the mask: it holds every block of which it touches a pixel.
     """
 
     fringe: bool = setting(True, "Whether to look for a fringe of the object's colours around the mask, and remove it.")
     name: ClassVar[str] = "crop_mask"
     phase: ClassVar[Phase] = "compute"
 
-    def __call__(self, clip: Clip, mask: np.ndarray, crop: Box) -> np.ndarray:
+    def __call__(self, clip: Clip, mask: np.ndarray, crop: Box, window: Window) -> np.ndarray:
         crop_mask = mask[:, *crop.slices]
         if self.fringe:
             measured = frames_to_measure(crop_mask)
             frames = [rgb_from_planes(clip.cut(clip.first + t, clip.first + t + 1), crop)[0] for t in measured]
             crop_mask = dilate(crop_mask, fringe_width(frames, crop_mask[measured]))
-        return crop_mask
+        return block_any(crop_mask, window.block)
 
 
 @dataclass(frozen=True)
 class CropFrames:
-    """Cuts out a crop of the frames: float32 (T, h, w, 3) RGB in [0, 1].
+    """Cuts out a crop of the frames: float32 (T, h, w, 3) RGB in [0, 1], in the blocks of the window.
 
     Where colour is stored at half resolution, a pixel next to the mask shares its colour sample with a masked one. Such
     pixels keep their luma and get the colour of clean pixels nearby.
@@ -46,5 +49,5 @@ class CropFrames:
     name: ClassVar[str] = "crop_frames"
     phase: ClassVar[Phase] = "compute"
 
-    def __call__(self, clip: Clip, crop_mask: np.ndarray, crop: Box) -> np.ndarray:
-        return rgb_from_planes(clip, crop, crop_mask)
+    def __call__(self, clip: Clip, crop_mask: np.ndarray, crop: Box, window: Window) -> np.ndarray:
+        return rgb_in_blocks(clip, crop, window.block, crop_mask)

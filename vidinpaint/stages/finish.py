@@ -37,5 +37,5 @@ class Finish(AddGrain):
     )  # fmt: skip
 
     def __call__(self, crop: Box, window: Window, flow: FlowPair, inpainted: Canvas) -> Canvas:  # type: ignore[override]
-        closed = close_borders(inpainted, self.border)
-        return add_grain(closed, window.start, (crop.y, crop.x), self.grain, self.seed, flow.cut(window.owned))
+        closed, place = close_borders(inpainted, self.border / window.block), (crop.y, crop.x)
+        return add_grain(closed, window.start, place, self.grain, self.seed, flow.cut(window.owned))

@@ -14,7 +14,7 @@ from vidinpaint.core.registry import build, load, names
 from vidinpaint.core.settings import Settings, Table, setting
 from vidinpaint.core.window import Box
 from vidinpaint.flow.automatic import best_method
-from vidinpaint.flow.downscaling import LONGEST, downscaled, downscaling_steps
+from vidinpaint.flow.downscaling import IN_BLOCKS, LONGEST, downscaled, downscaling_steps
 from vidinpaint.flow.estimate import Guess, continued_flow, first_flow, refined_flow
 from vidinpaint.flow.interface import FlowMethod
 from vidinpaint.flow.learned_completion import LearnedCompletion
@@ -81,13 +81,14 @@ class EstimateFlow(Settings):
         unknown = at_rest.unfilled
         if not unknown.any():
             return FlowPair.zero(*unknown.shape)  # nobody needs it
+        width, height = clip.width // at_rest.block, clip.height // at_rest.block
         follows = follows_object(at_rest.inpainted)
-        strokes, subtitles = are_strokes(unknown, clip.height), come_and_go(unknown)
-        steps = downscaling_steps(clip.width, clip.height, self.longest)
+        strokes, subtitles = are_strokes(unknown, height), come_and_go(unknown)
+        steps = downscaling_steps(width, height, self.longest if at_rest.block == 1 else int(IN_BLOCKS * self.longest))
         if strokes and not (follows or subtitles) and unknown.size <= FEW_PIXELS:
             steps = max(0, steps - 1)
         frames, unknown = downscaled(at_rest.pixels, unknown, steps)
-        method: FlowMethod = self._build_method(self.method).for_downscaled(steps)
+        method: FlowMethod = self._build_method(self.method).for_downscaled(steps + at_rest.block.bit_length() - 1)
         if steps and strokes and not follows:
             method = method.for_thin_masks()
         # under text, what is beside it corrects it more cheaply than a second pass

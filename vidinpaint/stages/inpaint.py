@@ -1,6 +1,6 @@
 """Inpaint: takes what propagation left unfilled from the shot's reference frames, or synthesises it."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import ClassVar
 
 import numpy as np
@@ -15,7 +15,11 @@ from vidinpaint.core.settings import setting
 from vidinpaint.core.window import Box, Plan, Window
 from vidinpaint.flow.dis import Dis
 from vidinpaint.inpainters.interface import VideoInpainter, inpaint_frames
+from vidinpaint.numerics.channels import pixels_where
 from vidinpaint.numerics.laplace import interpolate_in_place
+from vidinpaint.numerics.resampling import block_means, repeated
+from vidinpaint.propagation.detail import with_detail
+from vidinpaint.propagation.full_size_luma import luma_codes
 from vidinpaint.propagation.synthesise import InpaintImage, synthesise_remaining
 from vidinpaint.propagation.thin_parts import come_and_go
 from vidinpaint.reference_frames.alignment import ShotFrame
@@ -27,7 +31,7 @@ from vidinpaint.stages.uses_inpainters import (
     detail_setting,
     image_synthesis,
 )
-from vidinpaint.video.pixels.colour import rgb_from_planes
+from vidinpaint.video.pixels.colour import luma_of, rgb_from_planes
 
 MIN_UNFILLED, MIN_UNFILLED_THIN = 0.04, 0.15
 """Share of the inpainted pixels, and the same of letters and other thin masks, below which reference frames are not
@@ -91,19 +95,19 @@ class Inpaint(UsesInpainters):
         is_resting_text = is_thin and np.count_nonzero(unknown) >= HARDLY_FOUND * inpainted
         if many and _has_shot_alone(window, plan) and not is_resting_text:
             references, synthesise = reference_frames.only_plates(), reference_frames.synthesise
-        key_frames = _KeyFrames(owned, mask[window.owned], crop, references, synthesise)
+        key_frames = _KeyFrames(owned, mask[window.owned], crop, propagated.luma, references, synthesise)
         is_smooth = self.remainder_method == SMOOTH and SMOOTH not in self.options  # then all frames are done at once
         remainder = None if is_smooth else image_synthesis(self.remainder_method, self.options, 1.0)
         pixels, mismatch = propagated.pixels, propagated.mismatch
         origin = synthesise_remaining(
             pixels, unknown, flow.cut(window.owned), key_frames, remainder, mismatch, propagated.doubted,
-            key_frames.preference(), propagated.strain,
+            key_frames.preference(), propagated.strain, propagated.luma,
         )  # fmt: skip
         source = propagated.source_with(Source.SYNTHESISED, propagated.unfilled)
         for key, key_source in key_frames.sources.items():
             source[(origin == key) & propagated.unfilled] = _prevailing(key_source)
             source[key] = np.where(key_source == Source.ORIGINAL, source[key], key_source)
-        return self._with_motion(propagated, Canvas(pixels, source, mismatch), flow)
+        return self._with_motion(propagated, Canvas(pixels, source, mismatch, luma=propagated.luma), flow)
 
     def _with_motion(self, propagated: Canvas, completed: Canvas, flow: FlowPair) -> Canvas:
         """The completed canvas; amid a moving texture, a mask that stays is synthesised again, in motion.
@@ -125,38 +129,51 @@ class Inpaint(UsesInpainters):
         return replace(completed, pixels=inpaint_frames(inpainter, completed.pixels, again), source=source)
 
 
+@dataclass(frozen=True)
 class _KeyFrames:
     """Inpaints key frames of a crop: takes what the shot's reference frames show, and synthesises the rest.
 
+    luma      see `Canvas`; where there is any, key frames are inpainted at full size, and theirs is filled in
     sources   by the number of the key frame, where its pixels came from: uint8 (h, w), ORIGINAL where not inpainted
     """
 
-    def __init__(
-        self, clip: Clip, mask: np.ndarray, crop: Box, reference_frames: ReferenceSet | None, synthesise: InpaintImage
-    ) -> None:
-        self._clip, self._mask, self._crop = clip, mask, crop
-        self._reference_frames, self._synthesise = reference_frames, synthesise
-        self.sources: dict[int, np.ndarray] = {}
+    clip: Clip
+    mask: np.ndarray
+    crop: Box
+    luma: np.ndarray | None
+    reference_frames: ReferenceSet | None
+    synthesise: InpaintImage
+    sources: dict[int, np.ndarray] = field(default_factory=dict)
 
     def __call__(self, number: int, image: np.ndarray, unknown: np.ndarray) -> np.ndarray:
+        if self.luma is None:
+            return self._completed(number, image, unknown)
+        luma, colour, height, width = self.luma[number], self.clip.colour, self.crop.height, self.crop.width
+        block, whole = len(luma) // len(image), with_detail(image, luma_of(image, colour), luma)[:height, :width]
+        whole = self._completed(number, np.ascontiguousarray(whole), repeated(unknown, block, height, width))
+        np.copyto(luma, luma_codes(luma_of(whole, colour), block), where=repeated(unknown, block))
+        self.sources[number] = self.sources[number][::block, ::block]
+        return pixels_where(unknown, block_means(whole, block), image)
+
+    def _completed(self, number: int, image: np.ndarray, unknown: np.ndarray) -> np.ndarray:
         source = np.where(unknown, np.uint8(Source.UNFILLED), np.uint8(Source.ORIGINAL))
-        if self._reference_frames:
-            image, source = self._reference_frames.lookup(self._shot_frame(number), unknown, self._crop, image)
+        if self.reference_frames:
+            image, source = self.reference_frames.lookup(self._shot_frame(number), unknown, self.crop, image)
         unfilled = source == Source.UNFILLED
         self.sources[number] = np.where(unfilled, np.uint8(Source.SYNTHESISED), source)
-        return self._synthesise(image, unfilled) if unfilled.any() else image
+        return self.synthesise(image, unfilled) if unfilled.any() else image
 
     def preference(self) -> np.ndarray | float:
         """float64 (T,): weights of the frames; a frame in which something passes by shows the background badly."""
-        if not self._reference_frames:
+        if not self.reference_frames:
             return 1.0
-        return np.array([self._reference_frames.undisturbed(self._clip.first + t) for t in range(len(self._clip))])
+        return np.array([self.reference_frames.undisturbed(self.clip.first + t) for t in range(len(self.clip))])
 
     def _shot_frame(self, number: int) -> ShotFrame:
-        index = self._clip.first + number
-        frame = self._clip.cut(index, index + 1)
+        index = self.clip.first + number
+        frame = self.clip.cut(index, index + 1)
         whole = Box(0, 0, frame.width, frame.height)
-        mask = self._mask[number : number + 1]
+        mask = self.mask[number : number + 1]
         return ShotFrame.of(index, rgb_from_planes(frame, whole, mask)[0], mask[0])
 
 

@@ -7,9 +7,9 @@ import numpy as np
 
 from vidinpaint.core.clip import Clip, ReadPixels
 from vidinpaint.core.graph import Phase
-from vidinpaint.core.window import Box
+from vidinpaint.core.window import Box, Window
 from vidinpaint.propagation.exposure import Levels
-from vidinpaint.video.pixels.colour import rgb_from_planes
+from vidinpaint.video.pixels.blocks import rgb_in_blocks
 
 
 @dataclass(frozen=True)
@@ -19,10 +19,10 @@ class KeepOriginal:
     name: ClassVar[str] = "original"
     phase: ClassVar[Phase] = "compute"
 
-    def __call__(self, clip: Clip, crop: Box, crop_mask: np.ndarray, exposure: Levels) -> ReadPixels:
+    def __call__(self, clip: Clip, crop: Box, crop_mask: np.ndarray, exposure: Levels, window: Window) -> ReadPixels:
         def read(t: int, box: Box) -> np.ndarray:
             frame, one = clip.cut(clip.first + t, clip.first + t + 1), slice(t, t + 1)
-            pixels = rgb_from_planes(frame, box.moved(crop.x, crop.y), crop_mask[one, *box.slices])
+            pixels = rgb_in_blocks(frame, box.in_pixels(window.block, crop), window.block, crop_mask[one, *box.slices])
             exposure.cut(one).level(pixels)
             return np.asarray(pixels[0])
 

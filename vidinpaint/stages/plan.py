@@ -17,6 +17,7 @@ from vidinpaint.masks.masks import Masks
 from vidinpaint.planning.copied_frames import frames_without_masks
 from vidinpaint.planning.timeline import Timeline
 from vidinpaint.planning.windows import WindowSettings, affordable_memory, make_windows, window_memory
+from vidinpaint.propagation.thin_parts import are_strokes
 from vidinpaint.video.readers import Reader
 
 
@@ -24,6 +25,11 @@ from vidinpaint.video.readers import Reader
 class MakePlan(WindowSettings):
     """Divides the shots into windows, and the masked area of each window into crops."""
 
+    blocks: bool = setting(
+        False,
+        "Whether large masks in large frames are inpainted in blocks of 2 x 2 or 4 x 4 pixels, and get their detail"
+        " afterwards, where windows would otherwise be short. Only for object_removal.",
+    )
     automatic: bool = setting(False, "Whether `memory` may be lowered where less is free.", internal=True)
     name: ClassVar[str] = "plan"
     phase: ClassVar[Phase] = "plan"
@@ -61,7 +67,12 @@ class MakePlan(WindowSettings):
         frame_bytes = info.format.frame_bytes(info.height, info.width)
         large = downscaling_steps(info.width, info.height, LONGEST) > 0
         size, frugal = (info.width, info.height), large and self.automatic
-        return make_windows(shots, masks, *size, frame_bytes, self, timeline.motion, large, timeline.picture, frugal)
+
+        def are_thick(index: int) -> bool:
+            return self.blocks and not are_strokes(masks.read(index, index + 1), info.height)
+
+        motion, picture = timeline.motion, timeline.picture
+        return make_windows(shots, masks, *size, frame_bytes, self, motion, large, picture, frugal, are_thick)
 
 
 def _note(memory: float, usual: float) -> str:

@@ -34,17 +34,17 @@ class Propagate:
             unknown |= stained(pixels, moving, flow)
         if doubted is not None:
             unknown |= doubted  # so that the background is synthesised from the background beside it
-        thin = thin_parts(moving[owned], clip.height)
+        thin = thin_parts(moving[owned], clip.height // window.block)
         mismatch = strain = None
         if thin.any():
             mismatch = np.full(moving.shape, np.nan, np.float32)
             mismatch[owned][thin] = np.inf
         if np.array_equal(thin, moving[owned]) and come_and_go(moving):
             # the mismatch tells how far to trust each pixel, so that one round is enough
-            propagate_once(pixels, unknown, flow, LENIENT, owned, mismatch=mismatch)
+            propagate_once(pixels, unknown, flow, LENIENT, owned, mismatch=mismatch, luma=at_rest.luma)
         else:
-            strain = propagate(pixels, unknown, flow, owned, mismatch)
+            strain = propagate(pixels, unknown, flow, owned, mismatch, at_rest.luma)
         source = at_rest.source[owned]
         source[moving[owned] & ~unknown[owned]] = Source.PROPAGATED
-        mismatch, doubted, strain = (None if each is None else each[owned] for each in (mismatch, doubted, strain))
-        return Canvas(pixels[owned], source, mismatch, doubted, strain)
+        more = (None if each is None else each[owned] for each in (mismatch, doubted, strain, at_rest.luma))
+        return Canvas(pixels[owned], source, *more)

@@ -7,6 +7,7 @@ from vidinpaint.stages.crop import CropFrames, CropMask
 from vidinpaint.stages.decode import Decode
 from vidinpaint.stages.detect import Detect
 from vidinpaint.stages.encode import Encode
+from vidinpaint.stages.join import JoinWindows, KeepBeginning
 from vidinpaint.stages.mask import OpenMasks, ReadMask
 from vidinpaint.stages.plan import MakePlan
 from vidinpaint.stages.scan import Scan
@@ -24,3 +25,10 @@ READ_AND_CROP: dict[str, Stage] = {"clip": Decode(), "mask": ReadMask(), **CROP}
 """Per window: its frames and its mask; then `CROP`."""
 CHECK_AND_WRITE: dict[str, Stage] = {"checked": Check(), "result": Composite(), "segment": Encode()}
 """Per window, after the stage that makes the value `finished`."""
+JOIN_AND_WRITE: dict[str, Stage] = {
+    "beginning": KeepBeginning(),
+    "composited": Composite(),
+    "result": JoinWindows(),
+    "segment": Encode(),
+}
+"""Per window, after the check, in pipelines that have flow."""

@@ -14,15 +14,18 @@ from vidinpaint.core.window import Box, Plan, Window
 from vidinpaint.masks.fit import MaskFit
 from vidinpaint.masks.masks import Masks
 from vidinpaint.numerics.channels import per_channel
+from vidinpaint.numerics.resampling import block_any, repeated
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.planning.timeline import Timeline
 from vidinpaint.propagation.exposure import Levels
+from vidinpaint.propagation.full_size_luma import luma_codes
 from vidinpaint.propagation.shadows.lifting import lifted_share
 from vidinpaint.propagation.shadows.upright_picture import UprightPicture
 from vidinpaint.stages.exposure import MatchExposure
 from vidinpaint.stages.shadow_search import Shadows, ShadowSearch
 from vidinpaint.stages.wider_view import wider_view
-from vidinpaint.video.pixels.colour import rgb_from_planes
+from vidinpaint.video.pixels.blocks import rgb_in_blocks
+from vidinpaint.video.pixels.colour import luma_from_planes, luma_of
 from vidinpaint.video.readers import Reader
 
 SIZE = 320  # longer side, in pixels, of the pictures that are compared: shadows are large and soft
@@ -108,15 +111,21 @@ class LiftShadow:
     def __call__(self, clip: Clip, shadows: Shadows, crop: Box, window: Window, with_grain: Canvas) -> Canvas:
         if shadows.gain is None:
             return with_grain
-        objects, gains = shadows.opaque[window.owned][:, *crop.slices], shadows.gain[window.owned]
-        pixels, source = rgb_from_planes(clip.cut(window.start, window.stop), crop, objects), with_grain.source.copy()
+        block, gains, owned = window.block, shadows.gain[window.owned], clip.cut(window.start, window.stop)
+        objects = block_any(shadows.opaque[window.owned][:, *crop.slices], block)
+        pixels, source = rgb_in_blocks(owned, crop, block, objects), with_grain.source.copy()
+        luma = None if with_grain.luma is None else with_grain.luma.copy()
 
         def lift(t: int) -> None:
             gain, inpainted = cv2.resize(gains[t], (clip.width, clip.height))[crop.slices], with_grain.pixels[t]
-            lifted, ground = np.minimum(pixels[t] / gain, 1), source[t].astype(bool) & ~objects[t]
-            share = lifted_share(lifted, inpainted, ground, objects[t], clip.width / gains.shape[2])
+            lifted, ground = np.minimum(pixels[t] / gain[::block, ::block], 1), source[t].astype(bool) & ~objects[t]
+            share = lifted_share(lifted, inpainted, ground, objects[t], clip.width / block / gains.shape[2])
             pixels[t] = inpainted + per_channel(share) * (lifted - inpainted)
             source[t][share > 0.5] = Source.UNBLENDED
+            if luma is not None:
+                shown = luma_from_planes(owned.cut(window.start + t, window.start + t + 1), crop)[0]
+                codes = luma_codes(np.minimum(shown / luma_of(gain, clip.colour), 1), block)
+                np.copyto(luma[t], codes, where=repeated(share > 0.5, block))
 
         in_threads(lift, range(len(pixels)))
-        return replace(with_grain, pixels=pixels, source=source)
+        return replace(with_grain, pixels=pixels, source=source, luma=luma)

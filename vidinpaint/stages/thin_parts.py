@@ -23,4 +23,4 @@ class WeighThinParts:
         if completed.mismatch is None:
             return completed
         smooth = weigh_thin_parts(completed.pixels, moving[window.owned], completed.mismatch)
-        return Canvas(completed.pixels, completed.source_with(Source.SYNTHESISED, smooth))
+        return Canvas(completed.pixels, completed.source_with(Source.SYNTHESISED, smooth), luma=completed.luma)

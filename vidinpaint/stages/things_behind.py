@@ -29,4 +29,4 @@ class ShowThingsBehind:
             return seamless
         shown = show_things_behind(original, crop_mask, flow, seamless.pixels, window.owned)
         source = seamless.source_with(Source.PROPAGATED, shown)
-        return Canvas(seamless.pixels, source, doubted=shown | passing[window.owned])
+        return Canvas(seamless.pixels, source, doubted=shown | passing[window.owned], luma=seamless.luma)

@@ -25,7 +25,6 @@ from vidinpaint.execution.jobs.shared_results import SharedResults
 from vidinpaint.execution.storage.folder import open_folder
 from vidinpaint.execution.storage.places import name_of
 from vidinpaint.execution.storage.temporary_folder import TemporaryFolder
-from vidinpaint.flow.downscaling import LONGEST, downscaling_steps
 from vidinpaint.planning.windows import window_bytes
 
 WINDOW_SECONDS, CROP_SECONDS, FRAME_SECONDS = 3.0, 2.4, 0.15
@@ -85,9 +84,8 @@ def _missing(job: Job, session: ClipSession) -> list[Window]:
 def _of_windows(job: Job, session: ClipSession, windows: Sequence[Window]) -> Forecast:
     info, plan = session.reader.info, session.plan
     frame_bytes = info.format.frame_bytes(info.height, info.width)
-    large = downscaling_steps(info.width, info.height, LONGEST) > 0
     seconds = sum(_seconds(one, info.width * info.height) for one in windows)
-    largest = max((window_bytes(one, frame_bytes, large) for one in windows), default=0)
+    largest = max((window_bytes(one, frame_bytes, info.width, info.height) for one in windows), default=0)
     return Forecast(
         job.clip,
         frames=len(plan),

@@ -9,7 +9,7 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import ExitStack
 from dataclasses import replace
 from datetime import UTC, datetime
-from functools import cached_property
+from functools import cached_property, partial
 from pathlib import Path
 from time import perf_counter
 from typing import Any
@@ -39,6 +39,7 @@ from vidinpaint.execution.jobs.report_assembly import assemble_report
 from vidinpaint.execution.jobs.report_publishing import publish_report
 from vidinpaint.execution.jobs.shared_results import SharedResults
 from vidinpaint.execution.jobs.shared_steps import share_steps
+from vidinpaint.execution.runners.last_frames import StoredLastFrames
 from vidinpaint.execution.runners.stage_watch import WindowFacts
 from vidinpaint.execution.runners.window_run import WindowRun
 from vidinpaint.execution.storage.containment import make_inside
@@ -191,6 +192,7 @@ class ClipSession:
     def compute(self, index: int) -> WindowFacts:
         """Compute and store one window, while other workers may compute others; returns the facts about it."""
         self.run.of_shot = self._share_shot
+        self._store_last_frames(shared=True)
         window = self.plan.windows[index]
         facts = self.run.watch.of(window)
         self.run.compute(self.run.read(window), self.run.write)
@@ -200,6 +202,7 @@ class ClipSession:
         """Compute all missing windows with a runner of this process."""
         missing, windows = self.missing(), self.plan.windows
         self.run.finished = {window.index for window in windows} - set(missing)
+        self._store_last_frames(shared=False)
         self._progress.begin("inpaint", sum(len(windows[index]) for index in missing))
         if self.run.finished and not self.copies:
             count = len(self.run.finished)
@@ -248,6 +251,11 @@ class ClipSession:
 
     def __exit__(self, *_: object) -> None:
         self.close()
+
+    def _store_last_frames(self, shared: bool) -> None:
+        if isinstance(self.store, DiskStore):
+            fingerprint = partial(window_fingerprint, self.identity.result)
+            self.run.last_frames = StoredLastFrames(self.store.folder, fingerprint, shared)
 
     def _share_shot(self, shot_values: Mapping[str, Any]) -> None:
         windows = sum(window.shot == shot_values["shot"] and bool(window.crops) for window in self.plan.windows)

@@ -62,7 +62,9 @@ class LayerOutput:
         """Store the pixels of a window that has just been computed; values: of all phases up to merge."""
         if not window.crops:
             return
-        result = replace(self._composite, feather=0)(values["clip"], values[MASK], canvases, window)
+        result = values["result"]
+        if self._composite.feather:  # the layer fades by its opacity instead
+            result = replace(self._composite, feather=0)(values["clip"], values[MASK], canvases, window)
         for crop, name in zip(window.crops, self._names(window)):
             masks = values[MASK][window.owned][:, *crop.slices]
             pixels = cut_out(result, self._info.colour, crop, masks, self._composite.weight(masks))

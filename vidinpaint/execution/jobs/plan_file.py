@@ -88,22 +88,19 @@ def _mask_fit(written: dict[str, Any]) -> MaskFit:
 
 
 def _plan_json(plan: Plan) -> dict[str, Any]:
-    windows = [
-        [*astuple(window)[:6], [list(asdict(crop).values()) for crop in window.crops]] for window in plan.windows
-    ]
     return {
         "kind": "plan",
         "pts": plan.pts.tolist(),
         "time_base": str(plan.time_base),
         "shots": plan.shots,
-        "windows": windows,
+        "windows": [astuple(window) for window in plan.windows],
         "copied": plan.copied,
         "notes": plan.notes,
     }
 
 
 def _plan(written: dict[str, Any]) -> Plan:
-    windows = tuple(_window(*row) for row in written["windows"])
+    windows = tuple(_window(row) for row in written["windows"])
     pts, copied = np.array(written["pts"], np.int64), _ranges(written["copied"])
     notes = tuple(map(str, written["notes"]))
     return Plan(pts, Fraction(written["time_base"]), _ranges(written["shots"]), windows, copied, notes)
@@ -113,5 +110,6 @@ def _ranges(written: list[list[int]]) -> tuple[tuple[int, int], ...]:
     return tuple((int(start), int(stop)) for start, stop in written)
 
 
-def _window(index: int, shot: int, start: int, stop: int, first: int, last: int, crops: list[list[int]]) -> Window:
-    return Window(index, shot, start, stop, first, last, tuple(Box(*crop) for crop in crops))
+def _window(row: list[Any]) -> Window:
+    index, shot, start, stop, first, last, crops, block = row
+    return Window(index, shot, start, stop, first, last, tuple(Box(*crop) for crop in crops), int(block))

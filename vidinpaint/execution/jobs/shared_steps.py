@@ -6,14 +6,10 @@ since a step has the same result for all, it does no harm if two compute it.
 """
 
 from collections.abc import Callable, Mapping, Sequence
-from contextlib import suppress
 from typing import Any
-from zipfile import BadZipFile
-
-import numpy as np
 
 from vidinpaint.execution.storage.folder import Folder
-from vidinpaint.execution.storage.places import storage_errors
+from vidinpaint.execution.storage.stored_arrays import load_arrays, store_arrays
 from vidinpaint.numerics.threads import one_opencv_thread
 from vidinpaint.reference_frames.reference_set import Filling, reference_sets
 
@@ -49,19 +45,9 @@ class SharedSteps:
         return is_new
 
     def _store(self, file: str, filling: Filling) -> Filling:
-        scratch = self._folder.scratch(".npz")
-        try:
-            with storage_errors(self._folder.place):
-                np.savez(scratch, **filling._asdict())
-            self._folder.put(scratch, file)
-        finally:
-            scratch.unlink(missing_ok=True)
+        store_arrays(self._folder, file, filling._asdict())
         return filling
 
     def _load(self, file: str) -> Filling | None:
-        """None if it is missing or damaged; the format has checksums."""
-        if path := self._folder.file(file):
-            damaged = BadZipFile, EOFError, KeyError, OSError, ValueError
-            with suppress(*damaged), path.open("rb") as opened, np.load(opened) as stored:
-                return Filling(*(stored[field] for field in Filling._fields))
-        return None
+        arrays = load_arrays(self._folder, file, Filling._fields)
+        return Filling(*arrays) if arrays else None

@@ -174,7 +174,8 @@ class RedoSession:
             "writer": old.writer,
             "progress": self._progress,
         }
-        run = WindowRun(self._graph, inputs, self._progress, store, finished=frozenset(self._records))
+        old_windows = frozenset(self._records)
+        run = WindowRun(self._graph, inputs, self._progress, store, finished=old_windows, foreign=old_windows)
         if layer:
             run.inspect = lambda window, values, canvases, _: layer.store(window, values, canvases)
         if self._kept:

@@ -3,7 +3,9 @@
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from functools import partial
 from pathlib import Path
+from time import monotonic
 from typing import Any
 
 import numpy as np
@@ -11,14 +13,19 @@ import numpy as np
 from vidinpaint.checking.record import WindowCheck
 from vidinpaint.core.canvas import Canvas
 from vidinpaint.core.graph import CHECKED, FINISHED, MASK, PLAN, Graph, Phase
+from vidinpaint.core.neighbours import LastFrame, Neighbours
 from vidinpaint.core.progress import Progress
 from vidinpaint.core.unused_memory import return_unused_memory
 from vidinpaint.core.window import Plan, Window
 from vidinpaint.execution.runners.debug_images import write_debug_images
+from vidinpaint.execution.runners.last_frames import LastFrames
 from vidinpaint.execution.runners.retries import Crops, best_attempt, needed_by_retry
 from vidinpaint.execution.runners.stage_watch import StageWatch, WindowFacts
+from vidinpaint.numerics.resampling import repeated
 
 LARGE = 10_000_000  # pixels of a window's crops from which on memory is returned after each stage, which costs time
+PATIENCE, LEAST_PATIENCE = 2.0, 10.0
+"""Times as long as a window took, and seconds more, that it waits for the one before it, whose worker may be lost."""
 PassOn = Callable[[dict[str, Any]], None]
 """Called with the values of a computed window that the write phase reads."""
 Inspect = Callable[[Window, Mapping[str, Any], Sequence[Canvas], WindowCheck | None], None]
@@ -39,6 +46,7 @@ class WindowRun:
     inspect   called before each window is written, or None
     of_shot   called before and after each window is computed, or None
     finished  indices of windows that are not computed again
+    foreign   those among them that were made in another way, so that no window is joined to them
     """
 
     graph: Graph
@@ -49,6 +57,8 @@ class WindowRun:
     inspect: Inspect | None = None
     of_shot: OfShot | None = None
     finished: Collection[int] = ()
+    foreign: Collection[int] = ()
+    last_frames: LastFrames = field(default_factory=LastFrames)
     watch: StageWatch = field(default_factory=StageWatch)
     _shot: dict[str, Any] = field(default_factory=dict)
 
@@ -73,17 +83,8 @@ class WindowRun:
     def compute(self, values: Mapping[str, Any], pass_on: PassOn) -> None:
         """Run the compute and the merge phase; `pass_on` is called with the values that the write phase reads."""
         window: Window = values["window"]
-        inputs = {**values, **(self._of_shot(window) if window.crops else {})}
-
-        def compute_crops(graph: Graph, before: Crops | None) -> list[dict[str, Any]]:
-            return [
-                self._compute_crop(graph, {**inputs, "crop": crop}, before[index] if before else {})
-                for index, crop in enumerate(window.crops)
-            ]
-
-        self._pass_shot(window)
-        crops, check = best_attempt(self.graph, window, compute_crops)
-        self._pass_shot(window)
+        began = monotonic()
+        crops, check = self._compute_crops(values)
         facts = self.watch.of(window)
         facts.check = check
         if self.debug:
@@ -92,10 +93,9 @@ class WindowRun:
         canvases: list[Canvas] = [crop[FINISHED] for crop in crops]
         for crop, canvas in zip(window.crops, canvases):
             masked = values[MASK][window.owned][:, *crop.slices]
-            counts = np.bincount(canvas.source[masked]).tolist()
+            counts = np.bincount(repeated(canvas.source, window.block, crop.height, crop.width)[masked]).tolist()
             facts.counts.update({source: count for source, count in enumerate(counts) if count})
-        merged = {name: tuple(crop[name] for crop in crops) for name in self._merged}
-        done = self._phase("merge", {**values, **merged})
+        done = self._merge(values, crops, self._neighbours(window, LEAST_PATIENCE + PATIENCE * (monotonic() - began)))
         if self.inspect:
             self.inspect(window, done, canvases, check)
         pass_on({name: done[name] for name in {"window", *self.graph.reads("write")}})
@@ -106,6 +106,45 @@ class WindowRun:
         self._phase("write", values)
         self.store(window, self.watch.facts.pop(window.index))
         self.progress.advance(len(window))
+
+    def _compute_crops(self, values: Mapping[str, Any]) -> tuple[Crops, WindowCheck | None]:
+        window: Window = values["window"]
+        inputs = {**values, **(self._of_shot(window) if window.crops else {})}
+
+        def compute_crops(graph: Graph, before: Crops | None) -> list[dict[str, Any]]:
+            return [
+                self._compute_crop(graph, {**inputs, "crop": crop}, before[index] if before else {})
+                for index, crop in enumerate(window.crops)
+            ]
+
+        self._pass_shot(window)
+        best = best_attempt(self.graph, window, compute_crops)
+        self._pass_shot(window)
+        return best
+
+    def _merge(self, values: Mapping[str, Any], crops: Crops, neighbours: Neighbours) -> dict[str, Any]:
+        merged = {name: tuple(crop[name] for crop in crops) for name in self._merged}
+        return self._phase("merge", {**values, **merged, "neighbours": neighbours})
+
+    def _neighbours(self, window: Window, patience: float) -> Neighbours:
+        """patience: seconds that another worker is given to leave the last frame of the window before."""
+        before, after = self.plan.next_to(window, -1), self.plan.next_to(window, 1)
+
+        def previous(before: Window) -> LastFrame:
+            return self.last_frames.of(before, patience) or self._last_frame_of(before)
+
+        is_joined = before and before.index not in self.foreign
+        leave = partial(self.last_frames.leave, window) if after else None
+        return Neighbours(leave, partial(previous, before) if before and is_joined else None)
+
+    def _last_frame_of(self, window: Window) -> LastFrame:
+        """Computes the window for nothing else; with a reader of its own, since the run's may be reading ahead."""
+        left: list[LastFrame] = []
+        with self.values["reader"].reopen() as reader:
+            values = self._phase("read", {**self.values, "reader": reader, "window": window})
+            self._merge(values, self._compute_crops(values)[0], Neighbours(left.append, None))
+        self.watch.facts.pop(window.index, None)
+        return left[0]
 
     def _pass_shot(self, window: Window) -> None:
         if self.of_shot and window.crops:

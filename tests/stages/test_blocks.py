@@ -1,0 +1,89 @@
+"""Large frames that are inpainted in blocks of pixels come back with their detail, and exact outside the masks."""
+
+from dataclasses import replace
+from fractions import Fraction
+
+import cv2
+import numpy as np
+import pytest
+
+import vidinpaint
+from tests.scenes import box_masks, pan, psnr
+from vidinpaint.core.canvas import Canvas
+from vidinpaint.core.clip import Clip, Colour, PixelFormat
+from vidinpaint.core.window import Box, Window
+from vidinpaint.numerics.resampling import block_any, block_means, enlarged
+from vidinpaint.planning import windows
+from vidinpaint.propagation.detail import with_detail
+from vidinpaint.propagation.full_size_luma import luma_codes
+from vidinpaint.stages.composite import Composite
+
+T, H, W = 14, 131, 203  # no side is a whole number of blocks
+LUMA = np.array([0.299, 0.587, 0.114]) / 255
+
+
+def _in_blocks(monkeypatch: pytest.MonkeyPatch, block: int) -> None:
+    """Frames that the planner would choose them for are too large for a test."""
+    monkeypatch.setattr(windows._Planner, "_blocks", lambda *_: iter([block]))
+
+
+def _scene(speed: float) -> np.ndarray:
+    """uint8 (T, H, W, 3): a pan over a picture whose luma has detail down to single pixels."""
+    fine = cv2.GaussianBlur(np.random.default_rng(1).normal(0, 0.12, (H, W + 80)).astype(np.float32), (0, 0), 0.6)
+    moved = [cv2.warpAffine(fine, np.array([[1, 0, -speed * t], [0, 1, 0]], float), (W, H)) for t in range(T)]
+    return np.rint(255 * np.clip(pan(T, H, W, speed) + np.stack(moved)[..., None], 0, 1)).astype(np.uint8)
+
+
+def _fine(frames: np.ndarray, block: int) -> np.ndarray:
+    """What is finer than the blocks."""
+    grey = frames.mean(-1).astype(np.float32)
+    return np.stack([one - enlarged(block_means(one, block), block)[:H, :W] for one in grey])
+
+
+def _moving_masks() -> np.ndarray:
+    return np.stack([box_masks(1, H, W, (9 + 13 * t, 91, 33, 40))[0] for t in range(T)])  # up to two edges
+
+
+@pytest.mark.parametrize(("block", "speed"), [(2, 3), (2, 0), (4, 3)])
+def test_what_other_frames_show_comes_back_with_its_detail(
+    monkeypatch: pytest.MonkeyPatch, block: int, speed: float
+) -> None:
+    _in_blocks(monkeypatch, block)
+    truth, masks = _scene(speed), _moving_masks()
+    given = np.where(masks[..., None], np.uint8(255), truth)
+    result = vidinpaint.inpaint(given, masks, grow=0)
+    assert np.array_equal(result[~masks], given[~masks])
+    assert np.corrcoef(_fine(result, block)[masks], _fine(truth, block)[masks])[0, 1] > 0.8
+    assert psnr(result @ LUMA, truth @ LUMA, masks) > 30  # colours that are finer than a block are lost
+
+
+def test_what_no_frame_shows_is_synthesised_with_detail(monkeypatch: pytest.MonkeyPatch) -> None:
+    _in_blocks(monkeypatch, 2)
+    truth, masks = _scene(0), box_masks(T, H, W, (81, 45, 41, 39))
+    result = vidinpaint.inpaint(np.where(masks[..., None], np.uint8(255), truth), masks, grow=0)
+    assert _fine(result, 2)[masks].std() > 0.6 * _fine(truth, 2)[masks].std()
+    assert np.abs(result[masks].mean() - truth[masks].mean()) < 25
+
+
+def test_luma_of_another_picture_is_left_out() -> None:
+    own, other = (picture.mean(-1).astype(np.float32) / 255 for picture in _scene(3)[[0, -1], :128, :200])
+    grey = block_means(own, 2)
+    blocks, plain = np.dstack([grey] * 3), enlarged(grey, 2)
+    assert np.abs(with_detail(blocks, grey, luma_codes(own, 2))[..., 0] - own).max() < 1e-3
+    assert (
+        np.abs(with_detail(blocks, grey, luma_codes(other, 2))[..., 0] - plain).mean()
+        < 0.1 * np.abs(own - plain).mean()
+    )
+
+
+def test_blocks_are_written_into_ten_bit_planes_under_the_mask_only() -> None:
+    format, crop = PixelFormat("yuv420p10le", "yuv", 10, 1, 1), Box(20, 10, W - 20, H - 10)
+    planes = tuple(np.full((1, *format.plane_shape(plane, H, W)), 512, np.uint16) for plane in range(3))
+    clip = Clip(planes, format, Colour(), np.zeros(1, np.int64), Fraction(1, 25))
+    mask, window = box_masks(1, H, W, (170, 101, 33, 30)), replace(Window(0, 0, 0, 1, 0, 1, (crop,)), block=2)
+    luma = np.random.default_rng(0).uniform(0.2, 0.8, (crop.height, crop.width)).astype(np.float32)
+    source = block_any(mask[:, *crop.slices], 2).astype(np.uint8)
+    canvas = Canvas(np.dstack([block_means(luma, 2)] * 3)[None], source, luma=luma_codes(luma, 2)[None])
+    written = Composite()(clip, mask, [canvas], window).planes[0]
+    assert (written[~mask] == 512).all()
+    assert np.abs(written[mask] - (64 + 876 * luma[mask[0][crop.slices]])).max() <= 1

@@ -1,0 +1,73 @@
+"""Where two windows find different things behind a mask, the picture fades from one to the other."""
+
+import numpy as np
+import pytest
+
+import vidinpaint
+from tests.scenes import box_masks, pan
+from vidinpaint.core.flow_pair import NOT_FOLLOWED, FlowPair
+from vidinpaint.propagation.cross_fade import cross_fade
+
+T, H, W = 9, 48, 80
+
+
+def _flow(dx: float) -> FlowPair:
+    flow = FlowPair.zero(T + 1, H, W)
+    flow.forward[..., 0], flow.backward[..., 0] = dx, -dx
+    return flow
+
+
+def _added(previous: np.ndarray, frames: np.ndarray, masks: np.ndarray, flow: FlowPair) -> list[np.ndarray]:
+    return list(cross_fade(previous, lambda t: frames[t], masks, flow))
+
+
+@pytest.fixture
+def spot() -> np.ndarray:
+    picture = np.full((H, W, 3), 0.4, np.float32)
+    picture[18:30, 20:32] = 0.8
+    return picture
+
+
+def test_a_difference_moves_with_the_picture_and_fades_evenly(spot: np.ndarray) -> None:
+    frames, masks = np.full((T, H, W, 3), 0.4, np.float32), box_masks(T, H, W, (4, 4, 72, 40))
+    added = _added(spot, frames, masks, _flow(3))
+    assert len(added) == T - 1
+    for t, one in enumerate(added):
+        expected = np.roll(spot - 0.4, 3 * (t + 1), 1) * (1 - (t + 1) / T)
+        assert np.abs(one - expected).max() < 0.005
+
+
+def test_what_has_come_into_view_is_not_faded_again(spot: np.ndarray) -> None:
+    frames, masks = np.full((T, H, W, 3), 0.4, np.float32), box_masks(T, H, W, (4, 4, 72, 40))
+    masks[2] = False
+    added = _added(spot, frames, masks, _flow(0))
+    assert added[1].max() > 0.2
+    assert not np.any(added[2:])
+
+
+def test_nothing_is_carried_across_a_cut_or_from_outside_the_last_mask(spot: np.ndarray) -> None:
+    frames, masks, cut = np.full((T, H, W, 3), 0.4, np.float32), np.ones((T, H, W), bool), _flow(0)
+    cut.backward_error[0] = NOT_FOLLOWED
+    assert not _added(spot, frames, masks, cut)
+    assert not _added(np.full_like(spot, np.nan), frames, masks, _flow(0))
+
+
+def test_grain_is_not_taken_for_a_jump() -> None:
+    frames = np.random.default_rng(0).normal(0.5, 0.03, (T + 1, H, W, 3)).astype(np.float32)
+    added = _added(frames[0], frames[1:], box_masks(T, H, W, (4, 4, 72, 40)), _flow(0))
+    assert np.std(added[0]) < 0.15 * np.std(frames[0] - frames[1])
+
+
+def test_windows_that_have_seen_different_things_join_without_a_jump() -> None:
+    """The place under the mask is empty before it comes, and holds a thing after it has gone."""
+    truth, masks = np.rint(255 * pan(40, 96, 144, 0)).astype(np.uint8), box_masks(40, 96, 144, (50, 30, 44, 36))
+    truth[20:, 40:56, 60:84], masks[:3], masks[-3:] = 255, False, False
+    masks[::2] = np.roll(masks[::2], 4, 2)  # or it would be text that comes and goes
+    jumps = {}
+    for on in (False, True):
+        settings = {"plan": {"length": 20, "context": 2}, "join": {"on": on}}
+        result = vidinpaint.inpaint(np.where(masks[..., None], np.uint8(0), truth), masks, grow=0, settings=settings)
+        jumps[on] = np.abs(np.diff(result[:, 42:54, 62:82].mean((1, 2, 3)))).max()
+        assert np.array_equal(result[~masks], truth[~masks])
+    assert jumps[False] > 60
+    assert jumps[True] < jumps[False] / 8

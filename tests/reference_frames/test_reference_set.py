@@ -135,6 +135,16 @@ def test_a_source_that_shows_something_else_is_refused() -> None:
     assert (index == -1).all()
 
 
+@pytest.mark.parametrize(("provenance", "is_taken"), [(Source.ORIGINAL, True), (Source.SYNTHESISED, False)])
+def test_the_same_scene_is_taken_although_its_detail_has_shifted(provenance: Source, is_taken: bool) -> None:
+    fence = np.where(np.arange(81) % 2, np.float32(0.08), np.float32(-0.08))[:, None]
+    ground, unknown = np.linspace(0.2, 0.8, 60, dtype=np.float32)[:, None, None].repeat(3, 2), np.zeros((60, 80), bool)
+    unknown[20:40, 30:50] = True
+    shifted = WarpedSource(ground + fence[1:], np.ones((60, 80), bool), np.full((60, 80), provenance, np.uint8))
+    _, index = select_sources((ground + fence[:-1]) * ~unknown[..., None], unknown, [shifted], [0])
+    assert (index[unknown] == (0 if is_taken else -1)).all()
+
+
 def test_another_exposure_is_corrected() -> None:
     background = texture(60, 80) * np.float32(0.5) + np.float32(0.2)
     unknown = np.zeros((60, 80), bool)

@@ -54,8 +54,7 @@ def test_nothing_is_carried_across_a_cut_or_from_outside_the_last_mask(spot: np.
 
 def test_grain_is_not_taken_for_a_jump() -> None:
     frames = np.random.default_rng(0).normal(0.5, 0.03, (T + 1, H, W, 3)).astype(np.float32)
-    added = _added(frames[0], frames[1:], box_masks(T, H, W, (4, 4, 72, 40)), _flow(0))
-    assert np.std(added[0]) < 0.15 * np.std(frames[0] - frames[1])
+    assert not _added(frames[0], frames[1:], box_masks(T, H, W, (4, 4, 72, 40)), _flow(0))
 
 
 def test_windows_that_have_seen_different_things_join_without_a_jump() -> None:

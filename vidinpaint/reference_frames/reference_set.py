@@ -142,11 +142,8 @@ class ReferenceSet:
                 break
             largest = int(np.argmax(undisturbed * unknown))
             (filling,) = self.steps("synthesised", partial(self._synthesised, references), [largest])
-            synthesised = references[largest].filled(filling)
-            if undisturbed.min() < 1:  # it is better at any cost than a copy of what passes by
-                synthesised = replace(synthesised, frame=replace(synthesised.frame, is_plate=True))
-            references[largest] = synthesised
-            self._complete_all(f"from{largest}", references, (synthesised,))
+            references[largest] = references[largest].filled(filling)
+            self._complete_all(f"from{largest}", references, (references[largest],))
 
     def _judged(self, frames: Sequence[ShotFrame]) -> list[ShotFrame]:
         """The frames without what passes by where others need the background; see `undisturbed`."""

@@ -13,8 +13,11 @@ from collections.abc import Sequence
 import cv2
 import numpy as np
 
+from vidinpaint.core.canvas import Source
 from vidinpaint.numerics.channels import channel_mean, per_channel, pixels_where
+from vidinpaint.numerics.correlation import correlation
 from vidinpaint.numerics.laplace import push_pull, smooth_interpolation
+from vidinpaint.numerics.local_mean import local_mean
 from vidinpaint.numerics.median import median
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import in_threads
@@ -25,6 +28,10 @@ MAX_ERROR = 0.15  # a pixel's larger difference counts as this much
 NEIGHBOURHOOD = (9, 9)  # pixels over which costs are averaged
 BASE_COST, COST_PER_CONTRAST = 0.02, 0.25
 """Limit of a source's cost, and its increase per contrast of the ring; above it, synthesising has the smaller error."""
+MIN_SHARE, COARSE, MAX_UNEXPLAINED = 0.1, 3.0, 0.5
+"""What a source of the same scene has seen fits at any cost: a shifted fence looks better than fog. It must show
+this share of the ring and, averaged over so many pixels, differ from it by less than this share of its variation."""
+MIN_CORRELATION = 0.8  # of two rings; where they agree less, flattening the source would only hide that
 ISOLATION_COST = 0.04  # of a pixel none of whose neighbours has the same source
 SMOOTHING_ROUNDS = 4
 SEAM_SIGMA = 1.5  # pixels over which one source fades into the next
@@ -59,6 +66,10 @@ def select_sources(
     index = _cheapest(costs + np.array(penalties, np.float32)[:, None, None])
     cost = np.take_along_axis(costs, index[None], 0)[0]
     fits = cost <= BASE_COST + COST_PER_CONTRAST * _contrast(target, ring)
+    same_scene = in_threads(lambda source: _shows_the_same(target, ring, source), sources)
+    for number in np.flatnonzero(same_scene):
+        source = sources[number]
+        fits |= (index == number) & source.valid & (source.provenance != Source.SYNTHESISED.value)
     index[~fits] = _any_plate(valid, plates)[~fits]
     pixels = _blend(matched, valid, index)
     found = index >= 0
@@ -68,6 +79,16 @@ def select_sources(
         membrane = smooth_interpolation(offset[None], ~border[None])[0]
         pixels = pixels + np.clip(membrane, -MAX_CORRECTION, MAX_CORRECTION)
     return np.clip(pixels, 0, 1).astype(np.float32), np.where(unknown, index, -1).astype(np.int16)
+
+
+def _shows_the_same(target: np.ndarray, ring: np.ndarray, source: WarpedSource) -> bool:
+    """Whether a source explains most of what the ring shows, if not its detail, which parallax or a sway may shift."""
+    region = ring & source.valid
+    if np.count_nonzero(region) <= MIN_SHARE * np.count_nonzero(ring):
+        return False
+    own, other = (local_mean(each, region, COARSE)[region] for each in (target, source.pixels))
+    own, other = own - own.mean(0), other - other.mean(0)
+    return bool(np.abs(own - other).mean() < MAX_UNEXPLAINED * np.abs(own).mean())
 
 
 def _any_plate(valid: np.ndarray, plates: Sequence[bool]) -> np.ndarray:
@@ -89,7 +110,8 @@ def _match_exposure(target: np.ndarray, ring: np.ndarray, source: WarpedSource) 
     shown, wanted = (each.reshape(-1, 3).take(compared, 0) for each in (source.pixels, target))
     for channel in range(3):
         x, y = shown[:, channel], wanted[:, channel]
-        gain, offset = _robust_line(x, y)
+        is_alike = correlation(x - x.mean(), y - y.mean()) > MIN_CORRELATION
+        gain, offset = _robust_line(x, y) if is_alike else (1.0, float(median(y - x)))
         before, after = np.abs(y - x), np.abs(y - gain * x - offset)
         if median(after) < MAX_ERROR_RATIO * median(before):
             result[..., channel] = gain * source.pixels[..., channel] + offset

@@ -16,7 +16,7 @@ from vidinpaint.core.window import Box, Window
 from vidinpaint.numerics.channels import channel_max
 from vidinpaint.numerics.resampling import repeated
 from vidinpaint.propagation.cross_fade import FRAMES, cross_fade
-from vidinpaint.propagation.thin_parts import come_and_go
+from vidinpaint.propagation.thin_parts import are_strokes, come_and_go
 from vidinpaint.video.pixels.colour import composite_into_planes, rgb_from_planes
 
 MIN_CHANGE = 0.5 / 255  # less is lost in rounding
@@ -31,7 +31,7 @@ class Beginning(NamedTuple):
 
 @dataclass(frozen=True)
 class KeepBeginning:
-    """Keeps what is needed to join a crop to the window before; None where nothing is, such as under subtitles."""
+    """Keeps what is needed to join a crop to the window before; None where nothing is, as under subtitles and strokes."""
 
     name: ClassVar[str] = "beginning"
     phase: ClassVar[Phase] = "compute"
@@ -40,7 +40,9 @@ class KeepBeginning:
         self, mask: np.ndarray, crop: Box, crop_mask: np.ndarray, flow: FlowPair, window: Window, finished: Canvas
     ) -> Beginning | None:
         first, count = window.owned.start, min(FRAMES + 1, len(window))
-        if not first or count < 2 or not crop_mask[first - 1].any() or come_and_go(crop_mask):
+        if not first or count < 2 or come_and_go(crop_mask):
+            return None
+        if are_strokes(crop_mask[first - 1 : first], mask.shape[1] // window.block):  # or there is no mask at all
             return None
         is_seen = repeated(finished.source[:count] == Source.UNBLENDED.value, window.block, crop.height, crop.width)
         masks = mask[first : first + count, *crop.slices] & ~is_seen

@@ -162,8 +162,7 @@ def test_frugal_windows_take_less_memory_but_keep_24_frames(side: int, lengths: 
         WindowSettings(memory=8000),
     )
     usual, frugal = (
-        make_windows([(0, 240)], masks, 1920, 1080, 3_110_400, settings, large=True, frugal=each)
-        for each in (False, True)
+        make_windows([(0, 240)], masks, 1920, 1080, 3_110_400, settings, frugal=each) for each in (False, True)
     )
     assert max(map(len, frugal)) in lengths
     assert max(map(len, usual)) > max(map(len, frugal))
@@ -179,7 +178,7 @@ def test_thick_masks_in_large_frames_get_blocks_instead_of_short_windows(
     masks = Masks(dict.fromkeys(range(240), (box,)), pixels=1920 * 1080 * scale**2)
     frames, settings = (1920 * scale, 1080 * scale, 3_110_400 * scale**2), WindowSettings(memory=4000)
     without, chosen = (
-        make_windows([(0, 240)], masks, *frames, settings, large=True, frugal=True, are_thick=each)
+        make_windows([(0, 240)], masks, *frames, settings, frugal=True, are_thick=each)
         for each in (None, lambda _: thick)
     )
     assert {window.block for window in chosen} == {block}

@@ -17,6 +17,8 @@ from vidinpaint.planning import windows
 from vidinpaint.propagation.detail import with_detail
 from vidinpaint.propagation.full_size_luma import luma_codes
 from vidinpaint.stages.composite import Composite
+from vidinpaint.video.pixels.blocks import rgb_in_blocks
+from vidinpaint.video.pixels.colour import rgb_from_planes
 
 T, H, W = 14, 131, 203  # no side is a whole number of blocks
 LUMA = np.array([0.299, 0.587, 0.114]) / 255
@@ -74,6 +76,19 @@ def test_luma_of_another_picture_is_left_out() -> None:
         np.abs(with_detail(blocks, grey, luma_codes(other, 2))[..., 0] - plain).mean()
         < 0.1 * np.abs(own - plain).mean()
     )
+
+
+@pytest.mark.parametrize(
+    ("chroma_x", "chroma_y", "full_range"), [(1, 1, False), (1, 1, True), (1, 0, False), (0, 0, False)]
+)
+@pytest.mark.parametrize("block", [2, 4])
+def test_blocks_have_the_mean_colour_of_their_pixels(
+    block: int, chroma_x: int, chroma_y: int, full_range: bool
+) -> None:
+    format, crop = PixelFormat("", "yuv", 8, chroma_x, chroma_y), Box(4, 8, 24, 16)
+    ramps = [100 + np.indices(format.plane_shape(plane, 32, 32))[plane % 2][None] * 2 for plane in range(3)]
+    clip = Clip(tuple(map(np.uint8, ramps)), format, Colour("bt709", full_range), np.zeros(1, np.int64), Fraction(1))
+    assert np.abs(rgb_in_blocks(clip, crop, block)[0] - block_means(rgb_from_planes(clip, crop)[0], block)).max() < 1e-3
 
 
 def test_blocks_are_written_into_ten_bit_planes_under_the_mask_only() -> None:

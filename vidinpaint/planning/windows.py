@@ -30,7 +30,9 @@ LARGE_MEMORY, LONG_ENOUGH = 2000.0, 24
 """Where no limit is given, windows of large frames take at most so many 1e6 bytes, as long as they keep so many frames:
 other programs, and other workers, need memory, too."""
 SHORT = 64  # frames; rather than be shorter for want of memory, windows of large frames are inpainted in blocks
-LONGEST_IN_BLOCKS = 1280  # blocks of the longer side of a frame, from which on they may be larger than 2 x 2 pixels
+LONGEST_IN_BLOCKS = (
+    1280  # longer side of a frame that is not halved any more: 720 lines gained no time, and lost detail
+)
 FULL_SIZE_BYTES = 5  # per crop pixel where blocks are inpainted: luma and masks
 REACH = 16  # frames for which the background stays in view as the camera moves; 8 cost 3.7 dB on a fast pan
 
@@ -91,7 +93,6 @@ def make_windows(
     frame_bytes: int,
     settings: WindowSettings,
     motion: np.ndarray | None = None,
-    large: bool = False,
     picture: Box | None = None,
     frugal: bool = False,
     are_thick: Callable[[int], bool] | None = None,
@@ -102,7 +103,6 @@ def make_windows(
     width, height pixels of a frame
     frame_bytes   bytes of a frame as it is decoded
     motion        float32 (T,): shift of each frame from the previous one, relative to the height. Default: no motion
-    large         whether flow is estimated on downscaled frames. Default: False
     picture       the part of the frames between black bars. Default: None, there are none
     frugal        whether to stay within `LARGE_MEMORY` where windows keep `LONG_ENOUGH` frames. Default: False
     are_thick     whether the masks of a frame may be inpainted in blocks, see `Window.block`. Default: None, none may
@@ -110,7 +110,7 @@ def make_windows(
     The crops of a window hold all masks of its own frames; a window without masks reads no context.
     Raises MaskCoverageError where masks cover a shot completely.
     """
-    planner = _Planner(masks, width, height, frame_bytes, settings, motion, large, picture, frugal, are_thick)
+    planner = _Planner(masks, width, height, frame_bytes, settings, motion, picture, frugal, are_thick)
     windows: list[Window] = []
     for shot, (start, stop) in enumerate(shots):
         planner.check_known_pixels(start, stop)
@@ -137,7 +137,6 @@ class _Planner:
     frame_bytes: int
     settings: WindowSettings
     motion: np.ndarray | None
-    large: bool
     picture: Box | None
     frugal: bool
     are_thick: Callable[[int], bool] | None
@@ -177,8 +176,8 @@ class _Planner:
 
     def _blocks(self, span: Span) -> Iterator[int]:
         yield 1
-        if self.large and self.are_thick and self.are_thick(max(range(*span[:2]), key=self.masks.share)):
-            steps = max(1, downscaling_steps(self.width, self.height, LONGEST_IN_BLOCKS))
+        steps = downscaling_steps(self.width, self.height, LONGEST_IN_BLOCKS)
+        if steps and self.are_thick and self.are_thick(max(range(*span[:2]), key=self.masks.share)):
             yield from (2 << step for step in range(steps))
 
     def _longest(self, shot: int, span: Span, start: int, stop: int, block: int) -> tuple[list[Window], int]:

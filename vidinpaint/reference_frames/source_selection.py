@@ -67,7 +67,7 @@ def select_sources(
     cost = np.take_along_axis(costs, index[None], 0)[0]
     fits = cost <= BASE_COST + COST_PER_CONTRAST * _contrast(target, ring)
     same_scene = in_threads(lambda source: _shows_the_same(target, ring, source), sources)
-    for number in np.flatnonzero(same_scene):
+    for number in np.flatnonzero(same_scene).tolist():
         source = sources[number]
         fits |= (index == number) & source.valid & (source.provenance != Source.SYNTHESISED.value)
     index[~fits] = _any_plate(valid, plates)[~fits]

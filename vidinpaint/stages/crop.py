@@ -22,7 +22,8 @@ class CropMask(Settings):
 
     True = inpaint. A mask that follows an object tightly leaves a fringe of the object's colours. Such pixels are
     inpainted too, so that they are not propagated, but only pixels of the mask itself are written. Where
-    the window is inpainted in blocks, so is the mask: it holds every block of which it touches a pixel.
+    the window is inpainted in blocks, so is the mask: it holds every block of which it touches a pixel or a
+    chroma sample.
     """
 
     fringe: bool = setting(True, "Whether to look for a fringe of the object's colours around the mask, and remove it.")
@@ -35,7 +36,7 @@ class CropMask(Settings):
             measured = frames_to_measure(crop_mask)
             frames = [rgb_from_planes(clip.cut(clip.first + t, clip.first + t + 1), crop)[0] for t in measured]
             crop_mask = dilate(crop_mask, fringe_width(frames, crop_mask[measured]))
-        return block_any(crop_mask, window.block)
+        return crop_mask if window.block == 1 else block_any(dilate(crop_mask, 1), window.block)
 
 
 @dataclass(frozen=True)

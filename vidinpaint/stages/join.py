@@ -31,7 +31,7 @@ class Beginning(NamedTuple):
 
 @dataclass(frozen=True)
 class KeepBeginning:
-    """Keeps what is needed to join a crop to the window before; None where nothing is, as under subtitles and strokes."""
+    """Keeps what is needed to join a crop to the window before; None under subtitles and strokes."""
 
     name: ClassVar[str] = "beginning"
     phase: ClassVar[Phase] = "compute"

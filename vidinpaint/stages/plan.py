@@ -65,14 +65,15 @@ class MakePlan(WindowSettings):
         """The windows of some shots, or of parts of them, given as half-open ranges of frames."""
         info = reader.info
         frame_bytes = info.format.frame_bytes(info.height, info.width)
-        large = downscaling_steps(info.width, info.height, LONGEST) > 0
-        size, frugal = (info.width, info.height), large and self.automatic
+        size = info.width, info.height
+        frugal = self.automatic and downscaling_steps(*size, LONGEST) > 0
 
         def are_thick(index: int) -> bool:
             return self.blocks and not are_strokes(masks.read(index, index + 1), info.height)
 
-        motion, picture = timeline.motion, timeline.picture
-        return make_windows(shots, masks, *size, frame_bytes, self, motion, large, picture, frugal, are_thick)
+        return make_windows(
+            shots, masks, *size, frame_bytes, self, timeline.motion, timeline.picture, frugal, are_thick
+        )
 
 
 def _note(memory: float, usual: float) -> str:

@@ -1,4 +1,4 @@
-"""A crop of large frames in blocks of pixels; no more than a frame at a time is converted at full size.
+"""A crop of large frames in blocks of pixels; no frame is converted at full size.
 
 Blocks that reach beyond the crop are completed by repeating its edge.
 """
@@ -9,21 +9,19 @@ import numpy as np
 
 from vidinpaint.core.clip import Clip
 from vidinpaint.core.window import Box
-from vidinpaint.numerics.resampling import block_means, repeated
+from vidinpaint.numerics.resampling import block_means
 from vidinpaint.numerics.threads import frame_by_frame
-from vidinpaint.video.pixels.colour import luma_from_planes, rgb_from_planes
+from vidinpaint.video.pixels.colour import block_rgb, luma_from_planes, rgb_from_planes
 
 
 def rgb_in_blocks(clip: Clip, box: Box, block: int, masks: np.ndarray | None = None) -> np.ndarray:
-    """The means of `rgb_from_planes` in blocks of block x block pixels, float32 (T, h, w, 3); masks bool (T, h, w)."""
+    """As `rgb_from_planes`, for blocks of block x block pixels: float32 (T, h, w, 3).
+
+    masks  count only for single pixels: the colour of a block may reach into those beside it
+    """
     if block == 1:
         return rgb_from_planes(clip, box, masks)
-
-    def of_frame(t: int, frame: Clip) -> np.ndarray:
-        whole = None if masks is None else repeated(masks[t : t + 1], block, box.height, box.width)
-        return block_means(rgb_from_planes(frame, box, whole)[0], block)
-
-    return of_each_frame(of_frame, clip)
+    return of_each_frame(lambda t, _: block_rgb(clip, t, box, block), clip)
 
 
 def luma_in_blocks(clip: Clip, box: Box, block: int) -> np.ndarray:

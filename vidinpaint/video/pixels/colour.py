@@ -14,6 +14,7 @@ import numpy as np
 from vidinpaint.core.clip import Clip, Colour, Matrix, PixelFormat
 from vidinpaint.core.window import Box
 from vidinpaint.numerics.morphology import bounding_box
+from vidinpaint.numerics.resampling import block_means
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.video.pixels.chroma import downsample, upsample, with_reach
 from vidinpaint.video.pixels.clean_chroma import clean_chroma
@@ -90,6 +91,25 @@ def downscaled_rgb(clip: Clip, t: int, mask: np.ndarray, size: tuple[int, int]) 
         codes = codes * 3
     rgb = np.clip(_to_rgb(cv2.merge(codes), clip.format, clip.colour), 0, 1)
     return rgb.astype(np.float32), np.minimum.reduce(known_parts)
+
+
+def block_rgb(clip: Clip, t: int, box: Box, block: int) -> np.ndarray:
+    """A crop of frame t in blocks of block x block pixels, float32 (h, w, 3) RGB in [0, 1].
+
+    Planes of full size are averaged; subsampled ones are interpolated at the middle of each block.
+    """
+    planes, format = [plane[t] for plane in clip.planes[: clip.format.colour_planes]], clip.format
+    codes = [
+        block_means(plane[box.slices].astype(np.float32), block) for plane in planes if plane.shape == planes[0].shape
+    ]
+    way = np.array([[block, 0, box.x + (block - 1) / 2], [0, block, box.y + (block - 1) / 2]])
+    for axis, shift, centred in _axes(format, clip.colour):
+        way[1 - axis, 2] -= centred * ((1 << shift) - 1) / 2
+        way[1 - axis] /= 1 << shift
+    size, flags = codes[0].shape[::-1], cv2.INTER_LINEAR | cv2.WARP_INVERSE_MAP
+    for plane in planes[len(codes) :]:
+        codes.append(cv2.warpAffine(plane.astype(np.float32), way, size, None, flags, cv2.BORDER_REPLICATE))
+    return np.clip(_to_rgb(cv2.merge(codes * 3 if format.kind == "grey" else codes), format, clip.colour), 0, 1)
 
 
 def _known_samples(shape: tuple[int, ...], format: PixelFormat, mask: np.ndarray) -> np.ndarray:

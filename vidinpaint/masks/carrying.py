@@ -34,9 +34,9 @@ def reduced(mask: np.ndarray, picture: np.ndarray) -> np.ndarray:
     return np.asarray(cv2.resize(mask.astype(np.float32), picture.shape[::-1], interpolation=cv2.INTER_AREA))
 
 
-def enlarged(share: np.ndarray, mask: np.ndarray) -> np.ndarray:
-    """bool (H, W): what a share (h, w) marks, in the size of a mask."""
-    return np.asarray(cv2.resize(share, mask.shape[::-1]) > 0.5)
+def enlarged(share: np.ndarray, shape: tuple[int, ...]) -> np.ndarray:
+    """bool (H, W): what a share (h, w) marks, in the shape of a mask."""
+    return np.asarray(cv2.resize(share, shape[::-1]) > 0.5)
 
 
 def small(picture: np.ndarray) -> np.ndarray:

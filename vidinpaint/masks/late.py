@@ -88,4 +88,4 @@ class TimelyMasks:
         pictures = [small(picture) for picture in self._grey(min(shown, frame), max(shown, frame) + 1)]
         with one_opencv_thread():
             share = carried(mask, pictures[:: 1 if shown < frame else -1], self._motion)[-1]
-        return dilate(enlarged(share, mask), DRIFT * abs(frame - shown), "disc")
+        return dilate(enlarged(share, mask.shape), DRIFT * abs(frame - shown), "disc")

@@ -88,7 +88,7 @@ class MissingMasks:
                 else _by_motion(own, min(abs(frame - key) for key in keys))
                 for frame, own in zip(frames, guesses)
             ]
-        return [enlarged(mask.astype(np.float32), keys[min(keys)]) for mask in found]
+        return [enlarged(mask.astype(np.float32), keys[min(keys)].shape) for mask in found]
 
 
 def _likeness(keys: Sequence[tuple[View, np.ndarray]], guesses: np.ndarray) -> Likeness | None:

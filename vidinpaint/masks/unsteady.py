@@ -55,7 +55,9 @@ def _jump(masks: np.ndarray, frame: int, grey: ReadGrey, motion: Motion) -> tupl
     return jumps / max(int(np.count_nonzero(border)), 1), jumps / max(differing, 1), 1 - differing / max(either, 1)
 
 
-def _beside(masks: np.ndarray, pictures: Sequence[np.ndarray], motion: Motion) -> tuple[np.ndarray, np.ndarray]:
+def _beside(
+    masks: np.ndarray | Sequence[np.ndarray], pictures: Sequence[np.ndarray], motion: Motion
+) -> tuple[np.ndarray, np.ndarray]:
     """The first and the last of three masks, carried to the middle one; see `carried`."""
     first, last = in_threads(lambda at: carried(masks[at], [pictures[at], pictures[1]], motion)[0], (0, 2))
     return first, last
@@ -70,14 +72,20 @@ class SteadyMasks:
     def __init__(self, masks: Masks, shots: Sequence[tuple[int, int]], grey: ReadGrey, motion: Motion) -> None:
         self._masks, self._grey, self._motion = masks, grey, motion
         self._edges = {edge for start, stop in shots for edge in (start, stop - 1)}  # have no frame on one side
-        self._made = lru_cache(HELD)(self._make)
+        self._made, self._small = lru_cache(HELD)(self._make), lru_cache(3)(self._read_small)
 
     def __call__(self, start: int, stop: int, given: np.ndarray) -> np.ndarray:
         """The masks given bool (stop - start, H, W) of the frames start:stop, completed; see `Masks.completed`."""
         inner = (frame not in self._edges for frame in range(start, stop))
         frames = zip(range(start, stop), given, inner)
-        return np.stack([mask | unpacked(self._made(frame)) if whole else mask for frame, mask, whole in frames])
+        return np.stack(
+            [mask | unpacked(self._made(frame, mask.shape)) if whole else mask for frame, mask, whole in frames]
+        )
 
-    def _make(self, frame: int) -> bytes:
-        masks, pictures = self._masks.read(frame - 1, frame + 2), [*map(small, self._grey(frame - 1, frame + 2))]
-        return packed(enlarged(np.maximum(*_beside(masks, pictures, self._motion)), masks[1]))
+    def _make(self, frame: int, shape: tuple[int, ...]) -> bytes:
+        masks, pictures = zip(*map(self._small, range(frame - 1, frame + 2)))
+        return packed(enlarged(np.maximum(*_beside(masks, pictures, self._motion)), shape))
+
+    def _read_small(self, frame: int) -> tuple[np.ndarray, np.ndarray]:
+        picture = small(self._grey(frame, frame + 1)[0])
+        return reduced(self._masks.read(frame, frame + 1)[0], picture), picture

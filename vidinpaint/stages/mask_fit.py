@@ -5,7 +5,6 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import ClassVar
 
-import cv2
 import numpy as np
 
 from vidinpaint.core.graph import Phase
@@ -59,11 +58,12 @@ class MeasureFit(Settings):
             return MaskFit()
         fit = MaskFit()
         if self.complete and len(mask_specs) == 1:  # between several, frames may be left out on purpose
-            fit = _faults(given_masks, timeline, _stored_grey(reader, timeline))
+            fit = _faults(given_masks, timeline, ClipFrames(reader, timeline.pts).grey)
         if self.on and (not given_masks.grown or _move(given_masks)):
             outlines = replace(fit, missing=())  # masks that are made up are wider
             drawn = _completed(reader, timeline, given_masks.as_drawn(), outlines)
-            rim = rim_width(*_sample(reader, timeline, drawn), _move(given_masks))
+            chosen = _chosen(given_masks, range(len(given_masks)))  # or all masks would be completed
+            rim = rim_width(*_sample(reader, timeline, drawn, chosen), _move(given_masks))
             fit = replace(fit, follows=rim is not None or fit.unsteady or bool(fit.late), rim=rim or 0)
         if self.tracked and _move(given_masks):
             fit = replace(fit, follows=True, tracked=not fit.rim)
@@ -106,9 +106,10 @@ def _move(masks: Masks) -> bool:
     return 2 * sum(map(follows_object, pairs)) > len(pairs)
 
 
-def _sample(reader: Reader, timeline: Timeline, masks: Masks) -> tuple[list[np.ndarray], list[np.ndarray]]:
-    """Some frames float32 (H, W, 3) that are masked in part, and their masks bool (H, W)."""
-    chosen = _chosen(masks, range(len(masks)))
+def _sample(
+    reader: Reader, timeline: Timeline, masks: Masks, chosen: Sequence[int]
+) -> tuple[list[np.ndarray], list[np.ndarray]]:
+    """Some frames float32 (H, W, 3), and their masks bool (H, W)."""
     with reader.reopen() as own_reader:
         clips = [own_reader.read(timeline.pts, frame, frame + 1) for frame in chosen]
     frames = [rgb_from_planes(clip, Box(0, 0, clip.width, clip.height))[0] for clip in clips]
@@ -136,7 +137,7 @@ class FitMasks:
 
 
 def _completed(reader: Reader, timeline: Timeline, masks: Masks, fit: MaskFit) -> Masks:
-    frames, grey, motion = _stored(reader, timeline), _stored_grey(reader, timeline), Dis().between
+    frames, grey, motion = _stored(reader, timeline), ClipFrames(reader, timeline.pts).grey, Dis().between
     if fit.missing:
         count = sum(stop - start for start, stop in fit.missing)
         note = f"{count} masks that are missing between others were made from these (--grow 0: none)"
@@ -155,8 +156,3 @@ def _stored(reader: Reader, timeline: Timeline) -> ReadFrames:
     """Reads frames in the orientation in which they are stored, as masks have it."""
     frames, stored = ClipFrames(reader, timeline.pts), reader.info.turn.inverse()
     return lambda start, stop: np.ascontiguousarray(stored(frames(start, stop), rows=1))
-
-
-def _stored_grey(reader: Reader, timeline: Timeline) -> ReadGrey:
-    frames = _stored(reader, timeline)
-    return lambda start, stop: np.stack([cv2.cvtColor(frame, cv2.COLOR_RGB2GRAY) for frame in frames(start, stop)])

@@ -4,9 +4,13 @@ from collections.abc import Iterator
 from pathlib import Path
 from threading import Lock
 
+import cv2
 import numpy as np
 
+from vidinpaint.core.clip import Clip
+from vidinpaint.core.window import Box
 from vidinpaint.video.arrays.writer import rgb8
+from vidinpaint.video.pixels.colour import luma_from_planes
 from vidinpaint.video.readers import Reader, open_reader
 
 
@@ -47,6 +51,16 @@ class ClipFrames:
 
     def __call__(self, start: int, stop: int) -> np.ndarray:
         """uint8 (stop - start, H, W, 3) RGB: frames start:stop, as players show them."""
+        return self._source.info.turn(rgb8(self._read(start, stop)), rows=1)
+
+    def grey(self, start: int, stop: int) -> np.ndarray:
+        """uint8 (stop - start, H, W): the luma of the frames start:stop, as they are stored."""
+        clip = self._read(start, stop)
+        return np.stack(
+            [cv2.convertScaleAbs(one, alpha=255) for one in luma_from_planes(clip, Box(0, 0, clip.width, clip.height))]
+        )
+
+    def _read(self, start: int, stop: int) -> Clip:
         with self._lock:
             self._reader = self._reader or self._source.reopen()
-            return self._reader.info.turn(rgb8(self._reader.read(self._pts, start, stop)), rows=1)
+            return self._reader.read(self._pts, start, stop)

@@ -1,14 +1,22 @@
 """Where two windows find different things behind a mask, the picture fades from one to the other."""
 
+from pathlib import Path
+
+import av
+import cv2
 import numpy as np
 import pytest
 
 import vidinpaint
 from tests.scenes import box_masks, pan
 from vidinpaint.core.flow_pair import NOT_FOLLOWED, FlowPair
+from vidinpaint.execution.jobs.clip_session import ClipSession
+from vidinpaint.execution.jobs.job import Job
+from vidinpaint.execution.runners import window_run
 from vidinpaint.propagation.cross_fade import cross_fade
 
 T, H, W = 9, 48, 80
+SHORT = {"plan": {"length": 20, "context": 2}}
 
 
 def _flow(dx: float) -> FlowPair:
@@ -57,16 +65,48 @@ def test_grain_is_not_taken_for_a_jump() -> None:
     assert not _added(frames[0], frames[1:], box_masks(T, H, W, (4, 4, 72, 40)), _flow(0))
 
 
-def test_windows_that_have_seen_different_things_join_without_a_jump() -> None:
-    """The place under the mask is empty before it comes, and holds a thing after it has gone."""
+def _changing_place() -> tuple[np.ndarray, np.ndarray]:
+    """Frames and masks: the place under the mask is empty before it comes, and holds a thing after it has gone."""
     truth, masks = np.rint(255 * pan(40, 96, 144, 0)).astype(np.uint8), box_masks(40, 96, 144, (50, 30, 44, 36))
     truth[20:, 40:56, 60:84], masks[:3], masks[-3:] = 255, False, False
     masks[::2] = np.roll(masks[::2], 4, 2)  # or it would be text that comes and goes
-    jumps = {}
-    for on in (False, True):
-        settings = {"plan": {"length": 20, "context": 2}, "join": {"on": on}}
-        result = vidinpaint.inpaint(np.where(masks[..., None], np.uint8(0), truth), masks, grow=0, settings=settings)
-        jumps[on] = np.abs(np.diff(result[:, 42:54, 62:82].mean((1, 2, 3)))).max()
-        assert np.array_equal(result[~masks], truth[~masks])
-    assert jumps[False] > 60
-    assert jumps[True] < jumps[False] / 8
+    return np.where(masks[..., None], np.uint8(0), truth), masks
+
+
+def _largest_jump(frames: np.ndarray) -> float:
+    return float(np.abs(np.diff(frames[:, 42:54, 62:82].mean((1, 2, 3)))).max())
+
+
+def test_windows_that_have_seen_different_things_join_without_a_jump() -> None:
+    frames, masks = _changing_place()
+    apart, joined = (
+        vidinpaint.inpaint(frames, masks, grow=0, settings={**SHORT, "join": {"on": on}}) for on in (False, True)
+    )
+    assert _largest_jump(apart) > 60
+    assert _largest_jump(joined) < _largest_jump(apart) / 8
+    assert np.array_equal(joined[~masks], frames[~masks])
+
+
+def test_a_worker_whose_neighbour_is_lost_gets_the_same_pixels(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(window_run, "PATIENCE", 0.0)
+    monkeypatch.setattr(window_run, "LEAST_PATIENCE", 0.0)
+    for name, pictures in zip(("frames", "masks"), _changing_place()):
+        (tmp_path / name).mkdir()
+        for t, picture in enumerate(pictures):
+            cv2.imwrite(str(tmp_path / name / f"{t:02d}.png"), picture * np.uint8(255 if name == "masks" else 1))
+
+    def result(order: int) -> np.ndarray:
+        output, settings = tmp_path / f"{order}.mkv", {**SHORT, "encode": {"codec": "ffv1"}}
+        job = Job(
+            str(tmp_path / "frames"), (str(tmp_path / "masks"),), str(output), f"{output}.work", settings=settings
+        )
+        with ClipSession(job) as session:
+            for index in session.missing()[::order]:
+                session.compute(index)
+            assert session.finish()
+        with av.open(str(output)) as container:
+            return np.stack([frame.to_ndarray(format="rgb24") for frame in container.decode(video=0)])
+
+    in_order = result(1)
+    assert _largest_jump(in_order) < 20
+    assert np.array_equal(result(-1), in_order)

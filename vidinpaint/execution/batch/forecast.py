@@ -98,6 +98,6 @@ def _of_windows(job: Job, session: ClipSession, windows: Sequence[Window]) -> Fo
 
 def _seconds(window: Window, pixels: int) -> float:
     """Of one window; pixels: of a frame."""
-    crops = sum(crop.area for crop in window.crops) * (window.read_stop - window.read_start)
+    crops = window.crop_pixels / window.block  # flow and what stays at full size do not shrink with the area
     start = WINDOW_SECONDS if crops else 0.0
     return start + (CROP_SECONDS * crops + FRAME_SECONDS * len(window) * pixels) / 1e6

@@ -60,6 +60,12 @@ def test_nothing_is_carried_across_a_cut_or_from_outside_the_last_mask(spot: np.
     assert not _added(np.full_like(spot, np.nan), frames, masks, _flow(0))
 
 
+def test_a_restless_spot_does_not_hide_a_jump_elsewhere(spot: np.ndarray) -> None:
+    frames = np.full((T, H, W, 3), 0.4, np.float32)
+    frames[1::2, 4:44, 56:76] = 1
+    assert _added(spot, frames, box_masks(T, H, W, (4, 4, 72, 40)), _flow(0))[0][24, 26, 0] > 0.3
+
+
 def test_grain_is_not_taken_for_a_jump() -> None:
     frames = np.random.default_rng(0).normal(0.5, 0.03, (T + 1, H, W, 3)).astype(np.float32)
     assert not _added(frames[0], frames[1:], box_masks(T, H, W, (4, 4, 72, 40)), _flow(0))

@@ -19,7 +19,8 @@ from vidinpaint.numerics.resampling import warped
 FRAMES = 16  # over which a difference fades, unless the window is shorter
 AVERAGED = 13  # samples of the flow, side of the square in which differences are compared
 MIN_JUMP = 1.5 / 255
-MIN_RATIO = 3.0  # of the mean squares of jump and usual change; fading a smaller one only prolongs an error
+MIN_RATIO, FEW = 3.0, 0.05
+"""A jump has this times the mean square of the usual change, in more than this share of the mask."""
 BORDER = 4  # samples of the flow inside a mask over which a difference sets in: beside it, the truth is in view
 
 
@@ -58,7 +59,7 @@ def _jump(previous: np.ndarray, first: np.ndarray, second: np.ndarray, mask: np.
     change = warped(second, _per_pixel(flow.forward[1], step, mask)) - first
     size, usual = (cv2.blur(channel_mean(each * each), (AVERAGED * step,) * 2) for each in (jump, change))
     usual += np.float32(MIN_JUMP**2)
-    if size[mask].sum() <= MIN_RATIO * usual[mask].sum():
+    if np.count_nonzero(mask & (size > MIN_RATIO * usual)) <= FEW * np.count_nonzero(mask):
         return np.zeros_like(jump)
     share = 1 - usual / np.maximum(size, np.float32(1e-12))
     return np.asarray(jump * per_channel(np.maximum(share, 0)))

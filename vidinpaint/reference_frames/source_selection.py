@@ -105,17 +105,15 @@ def _match_exposure(target: np.ndarray, ring: np.ndarray, source: WarpedSource) 
     region = ring & source.valid
     if region.sum() < 50:
         return source.pixels
-    result, step = source.pixels.copy(), -(-int(region.sum()) // COMPARED)
-    compared = np.flatnonzero(region)[::step]
+    compared = np.flatnonzero(region)[:: -(-int(region.sum()) // COMPARED)]
     shown, wanted = (each.reshape(-1, 3).take(compared, 0) for each in (source.pixels, target))
-    for channel in range(3):
-        x, y = shown[:, channel], wanted[:, channel]
-        is_alike = correlation(x - x.mean(), y - y.mean()) > MIN_CORRELATION
-        gain, offset = _robust_line(x, y) if is_alike else (1.0, float(median(y - x)))
-        before, after = np.abs(y - x), np.abs(y - gain * x - offset)
-        if median(after) < MAX_ERROR_RATIO * median(before):
-            result[..., channel] = gain * source.pixels[..., channel] + offset
-    return result
+    is_alike = correlation(shown - shown.mean(0), wanted - wanted.mean(0)) > MIN_CORRELATION
+    lines = [_robust_line(x, y) if is_alike else (1.0, float(median(y - x))) for x, y in zip(shown.T, wanted.T)]
+    gain, offset = np.array(lines, np.float32).T
+    before, after = (median(np.abs(wanted - each).ravel()) for each in (shown, gain * shown + offset))
+    if after >= MAX_ERROR_RATIO * before:  # for all channels or none: one alone would tint what is under the mask
+        return source.pixels
+    return cv2.transform(source.pixels, np.column_stack([np.diag(gain), offset]))
 
 
 def _robust_line(x: np.ndarray, y: np.ndarray) -> tuple[float, float]:

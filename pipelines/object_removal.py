@@ -12,7 +12,7 @@ from vidinpaint.stages.inpaint import Inpaint
 from vidinpaint.stages.mask import OpenMasks, ReadMask
 from vidinpaint.stages.mask_fit import FitMasks, MeasureFit
 from vidinpaint.stages.original import KeepOriginal
-from vidinpaint.stages.plan import MakePlan
+from vidinpaint.stages.plan import MakePlanWithBlocks
 from vidinpaint.stages.propagate import Propagate
 from vidinpaint.stages.reference_frames import CompleteWithoutShadows
 from vidinpaint.stages.replaced_surroundings import MeetSurroundings
@@ -29,7 +29,7 @@ graph = Graph(
     given_masks=OpenMasks(),
     mask_fit=MeasureFit(),
     masks=FitMasks(),
-    plan=MakePlan(blocks=True),
+    plan=MakePlanWithBlocks(),
     shadow_search=ChooseShadows(),
     reference_frames=CompleteWithoutShadows(),
     clip=Decode(),

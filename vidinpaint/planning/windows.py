@@ -30,9 +30,8 @@ LARGE_MEMORY, LONG_ENOUGH = 2000.0, 24
 """Where no limit is given, windows of large frames take at most so many 1e6 bytes, as long as they keep so many frames:
 other programs, and other workers, need memory, too."""
 SHORT = 64  # frames; rather than be shorter for want of memory, windows of large frames are inpainted in blocks
-LONGEST_IN_BLOCKS = (
-    1280  # longer side of a frame that is not halved any more: 720 lines gained no time, and lost detail
-)
+LONGEST_IN_BLOCKS = 1280  # longer side of a frame that is not halved any more: 720 lines only lost detail
+LARGE_CROPS = 1 / 3  # of a frame; beside smaller ones, the frames themselves take the memory, and blocks save none
 FULL_SIZE_BYTES = 5  # per crop pixel where blocks are inpainted: luma and masks
 REACH = 16  # frames for which the background stays in view as the camera moves; 8 cost 3.7 dB on a fast pan
 
@@ -165,7 +164,8 @@ class _Planner:
         """At full size, or else in the smallest blocks with which the windows need not be short."""
         for block in self._blocks(span):
             windows, length = self._longest(shot, span, start, stop, block)
-            if length >= min(SHORT, self.settings.length):
+            area = max(sum(crop.area for crop in window.crops) for window in windows)
+            if length >= min(SHORT, self.settings.length) or area < LARGE_CROPS * self.width * self.height:
                 break
         if (needed := max(map(self._bytes, windows)) / 1e6) > self.memory:
             log.warning(

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import ClassVar
 
 import numpy as np
@@ -25,11 +26,6 @@ from vidinpaint.video.readers import Reader
 class MakePlan(WindowSettings):
     """Divides the shots into windows, and the masked area of each window into crops."""
 
-    blocks: bool = setting(
-        False,
-        "Whether large masks in large frames are inpainted in blocks of 2 x 2 or 4 x 4 pixels, and get their detail"
-        " afterwards, where windows would otherwise be short. Only for object_removal.",
-    )
     automatic: bool = setting(False, "Whether `memory` may be lowered where less is free.", internal=True)
     name: ClassVar[str] = "plan"
     phase: ClassVar[Phase] = "plan"
@@ -67,13 +63,26 @@ class MakePlan(WindowSettings):
         frame_bytes = info.format.frame_bytes(info.height, info.width)
         size = info.width, info.height
         frugal = self.automatic and downscaling_steps(*size, LONGEST) > 0
+        thick = partial(self._are_thick, masks, info.height)
+        return make_windows(shots, masks, *size, frame_bytes, self, timeline.motion, timeline.picture, frugal, thick)
 
-        def are_thick(index: int) -> bool:
-            return self.blocks and not are_strokes(masks.read(index, index + 1), info.height)
+    def _are_thick(self, masks: Masks, height: int, index: int) -> bool:
+        """Whether the masks of a frame may be inpainted in blocks."""
+        return False
 
-        return make_windows(
-            shots, masks, *size, frame_bytes, self, timeline.motion, timeline.picture, frugal, are_thick
-        )
+
+@dataclass(frozen=True)
+class MakePlanWithBlocks(MakePlan):
+    """Divides the shots into windows, and the masked area of each window into crops; large ones may get blocks."""
+
+    blocks: bool = setting(
+        True,
+        "Whether large masks in large frames are inpainted in blocks of 2 x 2 or 4 x 4 pixels, and get their detail"
+        " afterwards, where windows would otherwise be short.",
+    )
+
+    def _are_thick(self, masks: Masks, height: int, index: int) -> bool:
+        return self.blocks and not are_strokes(masks.read(index, index + 1), height)
 
 
 def _note(memory: float, usual: float) -> str:

@@ -111,6 +111,10 @@ class Clip:
     def width(self) -> int:
         return int(self.planes[0].shape[2])
 
+    def frame(self, t: int) -> "Clip":
+        """Its frame t alone, counted from its own first one, as views."""
+        return self.cut(self.first + t, self.first + t + 1)
+
     def cut(self, start: int, stop: int) -> "Clip":
         """The frames with absolute indices start:stop, as views."""
         frames = slice(start - self.first, stop - self.first)

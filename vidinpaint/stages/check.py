@@ -67,7 +67,7 @@ def _checks(clip: Clip, box: Box, block: int, masks: np.ndarray, finished: Canva
     checks = list(measure(luma, finished.source * masks, clip.first, _motion))
     if checks:  # one frame tells enough of this
         t = checks[0].index - clip.first
-        before = rgb_in_blocks(clip.cut(clip.first + t, clip.first + t + 1), box, block)[0]
+        before = rgb_in_blocks(clip.frame(t), box, block)[0]
         checks[0] = replace(checks[0], changed=changed(before, finished.pixels[t], masks[t]))
     return checks
 

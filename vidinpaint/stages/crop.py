@@ -34,7 +34,7 @@ class CropMask(Settings):
         crop_mask = mask[:, *crop.slices]
         if self.fringe:
             measured = frames_to_measure(crop_mask)
-            frames = [rgb_from_planes(clip.cut(clip.first + t, clip.first + t + 1), crop)[0] for t in measured]
+            frames = [rgb_from_planes(clip.frame(t), crop)[0] for t in measured]
             crop_mask = dilate(crop_mask, fringe_width(frames, crop_mask[measured]))
         return crop_mask if window.block == 1 else block_any(dilate(crop_mask, 1), window.block)
 

@@ -79,7 +79,7 @@ class JoinWindows(Settings):
 
 
 def _last_frame(clip: Clip, mask: np.ndarray, crops: Sequence[Box]) -> LastFrame:
-    last, picture = _frame(clip, len(clip) - 1), np.zeros((*mask.shape, 3), np.float16)
+    last, picture = clip.frame(len(clip) - 1), np.zeros((*mask.shape, 3), np.float16)
     for crop in crops:
         picture[crop.slices] = rgb_from_planes(last, crop)[0]
     rows, columns = np.nonzero(mask)
@@ -99,12 +99,8 @@ def _fade(clip: Clip, crop: Box, previous: np.ndarray, beginning: Beginning) -> 
     """Change the planes of the clip."""
 
     def pixels(t: int) -> np.ndarray:
-        return np.asarray(rgb_from_planes(_frame(clip, t), crop)[0])
+        return np.asarray(rgb_from_planes(clip.frame(t), crop)[0])
 
     for t, added in enumerate(cross_fade(previous, pixels, *beginning)):
         faded, changed = np.clip(pixels(t) + added, 0, 1), channel_max(np.abs(added)) > MIN_CHANGE
-        composite_into_planes(_frame(clip, t).planes, clip.format, clip.colour, crop, faded[None], changed[None])
-
-
-def _frame(clip: Clip, t: int) -> Clip:
-    return clip.cut(clip.first + t, clip.first + t + 1)
+        composite_into_planes(clip.frame(t).planes, clip.format, clip.colour, crop, faded[None], changed[None])

@@ -21,7 +21,7 @@ class KeepOriginal:
 
     def __call__(self, clip: Clip, crop: Box, crop_mask: np.ndarray, exposure: Levels, window: Window) -> ReadPixels:
         def read(t: int, box: Box) -> np.ndarray:
-            frame, one = clip.cut(clip.first + t, clip.first + t + 1), slice(t, t + 1)
+            frame, one = clip.frame(t), slice(t, t + 1)
             pixels = rgb_in_blocks(frame, box.in_pixels(window.block, crop), window.block, crop_mask[one, *box.slices])
             exposure.cut(one).level(pixels)
             return np.asarray(pixels[0])

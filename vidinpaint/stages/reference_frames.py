@@ -160,7 +160,7 @@ def _passing(clip: Clip, masks: np.ndarray, index: int) -> np.ndarray | None:
     if len(chosen) == 1:
         return None
     whole = Box(0, 0, clip.width, clip.height)
-    frames = [rgb_from_planes(clip.cut(clip.first + t, clip.first + t + 1), whole, masks[t : t + 1])[0] for t in chosen]
+    frames = [rgb_from_planes(clip.frame(t), whole, masks[t : t + 1])[0] for t in chosen]
     return passing_in(np.stack(frames), masks[chosen], number // EVERY)
 
 

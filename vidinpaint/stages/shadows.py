@@ -123,7 +123,7 @@ class LiftShadow:
             pixels[t] = inpainted + per_channel(share) * (lifted - inpainted)
             source[t][share > 0.5] = Source.UNBLENDED
             if luma is not None:
-                shown = luma_from_planes(owned.cut(window.start + t, window.start + t + 1), crop)[0]
+                shown = luma_from_planes(owned.frame(t), crop)[0]
                 codes = luma_codes(np.minimum(shown / luma_of(gain, clip.colour), 1), block)
                 np.copyto(luma[t], codes, where=repeated(share > 0.5, block))
 

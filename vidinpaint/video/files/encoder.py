@@ -50,7 +50,7 @@ def encode_segment(path: str | Path, clip: Clip, info: VideoInfo, encoding: Enco
         set_tags(stream.codec_context, tags)
         decoded = _decoding_times(clip)
         for t in range(len(clip)):  # frame by frame, because a conversion takes memory
-            one = convert(clip.cut(clip.first + t, clip.first + t + 1), format)
+            one = convert(clip.frame(t), format)
             frame = frame_of([plane[0] for plane in one.planes], format, name)
             frame.pts = int(clip.pts[t] - clip.pts[0])
             frame.time_base = clip.time_base

@@ -39,7 +39,7 @@ class FolderWriter:
         turn = self._reader.info.turn  # images have no tag that keeps it
         with output_errors(self._output):
             for t, stamp in enumerate(clip.pts.tolist()):
-                image = np.ascontiguousarray(turn(_bgr(clip.cut(clip.first + t, clip.first + t + 1))))
+                image = np.ascontiguousarray(turn(_bgr(clip.frame(t))))
                 data = cv2.imencode(".png", image)[1].tobytes()
                 if self._sources:
                     data = self._with_metadata(data, self._sources[stamp], grey=image.ndim == 2)

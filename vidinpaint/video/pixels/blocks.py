@@ -1,4 +1,4 @@
-"""A crop of large frames in blocks of pixels; no frame is converted at full size.
+"""A crop of large frames in blocks of pixels, a frame at a time.
 
 Blocks that reach beyond the crop are completed by repeating its edge.
 """
@@ -36,6 +36,6 @@ def of_each_frame(function: Callable[[int, Clip], np.ndarray], clip: Clip) -> np
 
     def of_frame(number: np.ndarray) -> tuple[np.ndarray]:
         (t,) = number.tolist()
-        return (function(t, clip.cut(clip.first + t, clip.first + t + 1))[None],)
+        return (function(t, clip.frame(t))[None],)
 
     return frame_by_frame(of_frame, np.arange(len(clip)))[0]

@@ -56,7 +56,7 @@ def _rgb_to_yuv(clip: Clip, format: PixelFormat) -> Clip:
     planes = tuple(np.full((len(clip), *shape), middle, format.dtype) for shape in shapes)
     everywhere = np.ones((1, clip.height, clip.width), bool)
     for t in range(len(clip)):  # frame by frame, because float pixels take twelve times the memory
-        one = clip.cut(clip.first + t, clip.first + t + 1)
+        one = clip.frame(t)
         frame = tuple(plane[t : t + 1] for plane in planes)
         composite_into_planes(frame, format, colour, box, rgb_from_planes(one, box), everywhere)
     if format.alpha:

@@ -1,16 +1,34 @@
-"""Settings of `method` hold for every stage that has this option."""
+"""Short options reach the stages of every pipeline; settings of `method` hold for every stage that has this option."""
 
 from pathlib import Path
 
 import pytest
 
 from vidinpaint.core.errors import SettingError
+from vidinpaint.core.presets import load_pipeline, pipelines
 from vidinpaint.core.settings import Table
-from vidinpaint.execution.options import resolved_settings
+from vidinpaint.execution.options import OPTION_SETTINGS, resolved_settings
 
 
 def settings(*texts: str, pipeline: str = "object_removal", config: str = "balanced") -> Table:
     return resolved_settings(pipeline, config, texts, {})[0]
+
+
+VALUES = [
+    ("method", "telea"), ("flow", "dis"), ("codec", "hevc"), ("crf", 20), ("container", "auto"), ("render", "full"),
+    ("grow", 0), ("grow", 3), ("grow", "auto"), ("shadows", True), ("feather", 2), ("resize_mask", True),
+]  # fmt: skip
+
+
+@pytest.mark.parametrize("pipeline", sorted(pipelines()))
+def test_an_option_is_accepted_by_every_pipeline_that_has_its_stage(pipeline: str) -> None:
+    for option, value in VALUES:
+        stage = OPTION_SETTINGS[option][0].partition(".")[0]
+        if stage in load_pipeline(pipeline).by_name:
+            assert stage in resolved_settings(pipeline, "balanced", [], {option: value})[0]
+        else:
+            with pytest.raises(SettingError, match="an option of this pipeline"):
+                resolved_settings(pipeline, "balanced", [], {option: value})
 
 
 def test_settings_of_the_method_reach_both_stages() -> None:

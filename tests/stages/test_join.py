@@ -83,10 +83,12 @@ def _largest_jump(frames: np.ndarray) -> float:
     return float(np.abs(np.diff(frames[:, 42:54, 62:82].mean((1, 2, 3)))).max())
 
 
-def test_windows_that_have_seen_different_things_join_without_a_jump() -> None:
+@pytest.mark.parametrize("pipeline", ["object_removal", "watermark_removal"])
+def test_windows_that_have_seen_different_things_join_without_a_jump(pipeline: str) -> None:
     frames, masks = _changing_place()
     apart, joined = (
-        vidinpaint.inpaint(frames, masks, grow=0, settings={**SHORT, "join": {"on": on}}) for on in (False, True)
+        vidinpaint.inpaint(frames, masks, pipeline=pipeline, grow=0, settings={**SHORT, "join": {"on": on}})
+        for on in (False, True)
     )
     assert _largest_jump(apart) > 60
     assert _largest_jump(joined) < _largest_jump(apart) / 8

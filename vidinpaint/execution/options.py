@@ -15,6 +15,7 @@ from vidinpaint.core.settings import Table, choose, merge, parse_assignment
 from vidinpaint.marks.template_file import read_template
 from vidinpaint.masks.growing import AUTO, check_pixels
 from vidinpaint.reference_frames.clean_plates import parse_plates, read_plate
+from vidinpaint.stages.mask_fit import MeasureFit
 from vidinpaint.video.files.encoding import Encoding
 
 OPTION_SETTINGS: dict[str, tuple[str, ...]] = {
@@ -159,7 +160,7 @@ def _codec(asked: Table, graph: Graph, output: str) -> Table:
 
 def _fitting(asked: Table, graph: Graph) -> Table:
     """With a `grow` of 0, masks are taken exactly as they are; `auto` says that they follow an object."""
-    if "mask_fit" not in graph.by_name or "grow" not in asked.get("mask", {}):
+    if not isinstance(graph.by_name.get("mask_fit"), MeasureFit) or "grow" not in asked.get("mask", {}):
         return {}
     grow = asked["mask"]["grow"]
     return {"mask_fit": {"on": grow > 0, "complete": grow != 0, "tracked": grow == AUTO, **asked.get("mask_fit", {})}}

@@ -12,6 +12,7 @@ from tests.scenes import box_masks, pan, psnr
 from vidinpaint.core.canvas import Canvas
 from vidinpaint.core.clip import Clip, Colour, PixelFormat
 from vidinpaint.core.window import Box, Window
+from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.resampling import block_any, block_means, enlarged
 from vidinpaint.planning import windows
 from vidinpaint.propagation.detail import with_detail
@@ -21,6 +22,7 @@ from vidinpaint.video.pixels.blocks import rgb_in_blocks
 from vidinpaint.video.pixels.colour import rgb_from_planes
 
 T, H, W = 14, 131, 203  # no side is a whole number of blocks
+OBJECT, SHADOW = (36, 20, 30), (64, 44, 18)  # y, width, height
 LUMA = np.array([0.299, 0.587, 0.114]) / 255
 
 
@@ -65,6 +67,21 @@ def test_what_no_frame_shows_is_synthesised_with_detail(monkeypatch: pytest.Monk
     result = vidinpaint.inpaint(np.where(masks[..., None], np.uint8(255), truth), masks, grow=0)
     assert _fine(result, 2)[masks].std() > 0.6 * _fine(truth, 2)[masks].std()
     assert np.abs(result[masks].mean() - truth[masks].mean()) < 25
+
+
+def test_a_shadow_is_brightened_with_the_detail_that_only_it_has_seen(monkeypatch: pytest.MonkeyPatch) -> None:
+    _in_blocks(monkeypatch, 2)
+    masks, shadows = (
+        np.stack([box_masks(1, H, W, (20 + 5 * t, *rest))[0] for t in range(T)]) for rest in (OBJECT, SHADOW)
+    )
+    truth = pan(T, H, W, 1.0) * 0.6 + 0.2
+    specks = dilate(np.random.default_rng(0).random((T, H, W)) < 0.006, 2) & dilate(shadows, 4)
+    truth[specks] = 0.95  # for one frame each
+    gain = 1 - 0.4 * np.stack([cv2.GaussianBlur(shadow.astype(np.float32), (0, 0), 2.5) for shadow in shadows])
+    given = np.where(masks[..., None], (1, 0, 0), truth * gain[..., None])
+    result = vidinpaint.inpaint(np.rint(255 * given).astype(np.uint8), masks, shadows=True) / 255
+    inside = shadows & specks & ~dilate(masks, 4)
+    assert psnr(result, truth, inside) > psnr(given, truth, inside) + 12  # 18; with blocks alone 7
 
 
 def test_luma_of_another_picture_is_left_out() -> None:

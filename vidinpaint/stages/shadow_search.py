@@ -9,27 +9,15 @@ import cv2
 import numpy as np
 
 from vidinpaint.core.clip import Clip
-from vidinpaint.flow.estimate import background_flow, flow_around, passing_by
-from vidinpaint.flow.masked_dis import MaskedDis
-from vidinpaint.numerics.channels import channel_min, pixels_where
+from vidinpaint.numerics.channels import channel_min
 from vidinpaint.numerics.morphology import dilate, without_pinholes
-from vidinpaint.numerics.threads import frame_by_frame, in_threads, one_opencv_thread
+from vidinpaint.numerics.threads import in_threads, one_opencv_thread
 from vidinpaint.propagation.exposure import Levels
-from vidinpaint.propagation.propagate import STRICT, propagate_once
-from vidinpaint.propagation.resting import propagate_at_rest
-from vidinpaint.propagation.shadows.darkened import lying_under, mistaken_shadows, shadows, thinnest_shadows
-from vidinpaint.propagation.shadows.gain import shadow_gain
-from vidinpaint.propagation.shadows.same_colour import of_same_colour
-from vidinpaint.propagation.shadows.stubs import shadow_stubs
+from vidinpaint.propagation.shadows.search import find_shadows
 from vidinpaint.propagation.shadows.upright_picture import UprightPicture
-from vidinpaint.propagation.things_beside import ThingsBeside, apart
 from vidinpaint.stages.exposure import exposure_of, thumbnails_of
 from vidinpaint.video.pixels.colour import downscaled_rgb
 
-FLOW = MaskedDis(stride=5, rounds=3, full_size=0)
-"""Coarse, and blind to the masks: beside a large object, other flow contradicts itself, and no ground is found."""
-ROUNDS = 2  # the second one follows long shadows, and no longer takes parts of them for background
-FEW = 0.002  # of the masks; where no more is found near the limit of the reach, no shadow goes on beyond it
 MAX_ISLAND = 0.0005  # of the frame; smaller known areas in a mask show hardly any background
 ALL_KNOWN = 0.99  # known share from which on a small pixel holds nothing of the object
 IN_SHADOW, MARGIN = 0.985, 2  # gain below which a shadow is removed, and small pixels around it
@@ -105,7 +93,7 @@ class ShadowSearch:
             exposure, masks, reach = exposure_of(thumbnails), known < ALL_KNOWN, round(self.reach * picture.height)
             exposure.level(frames)
             upright = picture.seen(frames), picture.seen(masks)
-            found, gain = _found(*upright, reach, self.has_shadow, self.ground_only, self.tracked)
+            found, gain = find_shadows(*upright, reach, self.has_shadow, self.ground_only, self.tracked)
         found = picture.stored(found, False)
         if gain is None:
             return SmallShadows(firsts[0], found, np.zeros_like(found), None, exposure)
@@ -114,64 +102,6 @@ class ShadowSearch:
         if self.tracked:
             found |= shade & dilate(masks, MISSED)
         return SmallShadows(firsts[0], found, shade, gain, exposure)
-
-
-def _lower_parts(masks: np.ndarray) -> np.ndarray:
-    """bool (T, H, W): in each frame, the rows from the middle of the mask downwards."""
-    lower = np.zeros_like(masks)
-    for part, mask in zip(lower, masks):
-        rows = np.flatnonzero(mask.any(1))
-        if len(rows):
-            part[(rows[0] + rows[-1]) // 2 :] = True
-    return lower
-
-
-def _found(
-    frames: np.ndarray, masks: np.ndarray, reach: int, has_shadow: bool, ground_only: bool, tracked: bool
-) -> tuple[np.ndarray, np.ndarray | None]:
-    """bool (T, h, w): what belongs to the masks, up to `reach` pixels from them, and in a second round from that.
-
-    A shadow whose gain can be told is not among it; that gain is returned, too, or None.
-    """
-    found, compared, gain = np.zeros_like(masks), np.zeros_like(masks), None
-    searched = _lower_parts(masks) if ground_only and not tracked else np.ones_like(masks)
-    around = flow_around(FLOW, frames, masks)
-    passing = passing_by(around, masks)
-    others = apart(passing, masks)  # the rest is the object's own shadow
-    others &= ~np.stack(in_threads(lambda one: lying_under(*one), zip(others, masks)))
-    for number in range(ROUNDS):
-        joined = masks | found
-        near = dilate(joined, reach)
-        hidden = near | others
-        pixels, unknown = frame_by_frame(_blanked, frames, hidden)[0], hidden.copy()
-        propagate_at_rest(pixels, unknown)
-        missing = unknown & ~joined & searched  # what is under the masks is not compared
-        if missing.any():
-            flow = background_flow(around, unknown)  # in each round: what was estimated on a shadow moves with it
-            propagate_once(pixels, missing, flow, STRICT, doubted=unknown)
-            if has_shadow and not number:
-                gain = shadow_gain(frames, masks, flow.forward, ROUNDS * reach)
-        seen = near & searched & ~joined & ~others & ~missing
-        compared |= seen
-        things = ThingsBeside(frames, pixels, joined, seen)
-        if has_shadow and gain is None:
-            dark = shadows(frames, pixels, masks, seen, things.others(), found) & ~others
-            dark |= of_same_colour(frames, pixels, masks, dark & seen)
-            found |= dark & _lower_parts(joined) if ground_only else dark
-        if tracked:
-            found |= things.missed_parts() & ~passing & ~others
-        far = found & ~dilate(joined, reach * 3 // 4)
-        if np.count_nonzero(far) <= FEW * np.count_nonzero(masks):
-            break
-        searched &= dilate(far, reach, "square")
-    if has_shadow and gain is None:
-        found |= mistaken_shadows(frames, masks, found, others) | thinnest_shadows(masks, found)
-        found |= shadow_stubs(frames, masks, compared | others, reach)
-    return found, gain
-
-
-def _blanked(frames: np.ndarray, hidden: np.ndarray) -> tuple[np.ndarray]:
-    return (pixels_where(hidden, np.zeros_like(frames), frames),)
 
 
 def _extended(masks: np.ndarray, small: np.ndarray) -> np.ndarray:

@@ -15,7 +15,8 @@ def settings(*texts: str, pipeline: str = "object_removal", config: str = "balan
 
 
 VALUES = [
-    ("method", "telea"), ("flow", "dis"), ("codec", "hevc"), ("crf", 20), ("container", "auto"), ("render", "full"),
+    ("method", "telea"), ("method", "temporal_median"),
+    ("flow", "dis"), ("codec", "hevc"), ("crf", 20), ("container", "auto"), ("render", "full"),
     ("grow", 0), ("grow", 3), ("grow", "auto"), ("shadows", True), ("feather", 2), ("resize_mask", True),
 ]  # fmt: skip
 
@@ -29,6 +30,15 @@ def test_an_option_is_accepted_by_every_pipeline_that_has_its_stage(pipeline: st
         else:
             with pytest.raises(SettingError, match="an option of this pipeline"):
                 resolved_settings(pipeline, "balanced", [], {option: value})
+
+
+def test_a_method_for_clips_leaves_reference_frames_their_own() -> None:
+    def methods(name: str) -> list[str]:
+        used = resolved_settings("object_removal", "balanced", [], {"method": name})[1].settings()
+        return [used[stage]["method"] for stage in ("inpaint", "reference_frames")]
+
+    assert methods("telea") == ["telea", "telea"]
+    assert methods("video_patchmatch") == ["video_patchmatch", "patchmatch"]
 
 
 def test_settings_of_the_method_reach_both_stages() -> None:

@@ -11,6 +11,7 @@ from vidinpaint.core.errors import SettingError
 from vidinpaint.core.graph import SEGMENT, Graph
 from vidinpaint.core.presets import applicable_tables, load_config, load_pipeline, pipelines
 from vidinpaint.core.progress import Progress
+from vidinpaint.core.registry import names
 from vidinpaint.core.settings import Table, choose, merge, parse_assignment
 from vidinpaint.marks.template_file import read_template
 from vidinpaint.masks.growing import AUTO, check_pixels
@@ -133,6 +134,8 @@ def _option_tables(pipeline: str, graph: Graph, options: Mapping[str, Any]) -> l
         if value is None or value == ():  # an option that may be repeated, and was not given
             continue
         keys = [key.split(".") for key in OPTION_SETTINGS[name]]
+        if name == "method" and value not in names("image_inpainters"):
+            del keys[1:]  # reference frames are single pictures
         required = keys[0][0]
         if required not in graph.by_name:
             actual = f"{name}={value!r}, while pipeline {pipeline!r} has no stage {required!r}"

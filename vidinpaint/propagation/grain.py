@@ -99,7 +99,9 @@ def measure_noise(pixels: np.ndarray, inpainted: np.ndarray, flow: FlowPair | No
         return None
     sums = in_threads(lambda one: _products(one[0], one[1] & (one[2] <= MAX_RATIO * limit)), measured)
     count, products, down, across = (np.sum(each, 0) for each in zip(*sums))
-    shape = products / max(count, 1)
+    if not products.any():  # all calm places change evenly: that is no noise
+        return None
+    shape = products / count
     covariance = shape * (limit / max(shape.trace() / 3, 1e-12)) / 2  # two frames' noise is in a difference
     return Noise(covariance, np.array([sums[0] / max(sums[1], 1e-12) for sums in (down, across)]))
 

@@ -2,7 +2,7 @@
 
 import numpy as np
 
-from vidinpaint.numerics.kernels import vector_inner
+from vidinpaint.numerics.kernels import kernel, run_in_ranges, vector_inner
 
 HALVINGS = 10  # of the interval in which `robust_deviation` looks for the median
 
@@ -13,6 +13,35 @@ def median(values: np.ndarray) -> np.ndarray:
     ordered = np.partition(values.T.copy(), middle)  # for one place, along rows, NumPy uses vector instructions
     high = ordered[..., middle].T
     return np.asarray(high if len(values) % 2 else (ordered[..., :middle].max(-1).T + high) / 2)
+
+
+def median_of_known(values: np.ndarray, unknown: np.ndarray) -> np.ndarray:
+    """float32 (H, W): the median over the first axis of what is known, -1 where nothing is; the values are changed.
+
+    values float32 (T, H, W), at least 0; unknown bool (T, H, W)
+    """
+    typical = np.zeros(unknown.shape[1:], np.float32)
+    run_in_ranges(_median, len(typical), values, unknown, typical)
+    return typical
+
+
+@kernel
+def _median(start, stop, values, unknown, typical):  # type: ignore[no-untyped-def]
+    """The values are sorted in place, whole rows at a time and without branches, as vector instructions need it."""
+    T, _, W = unknown.shape
+    for y in range(start, stop):
+        counts = typical[y]
+        for t in range(T):
+            new = values[t, y]
+            for x in range(W):
+                new[x] = np.float32(np.inf) if unknown[t, y, x] else new[x]
+                counts[x] += np.float32(not unknown[t, y, x])
+            for earlier in range(t):
+                old = values[earlier, y]
+                for x in range(W):
+                    old[x], new[x] = min(old[x], new[x]), max(old[x], new[x])
+        for x in range(W):
+            typical[y, x] = values[int(counts[x]) // 2, y, x] if counts[x] else np.float32(-1)
 
 
 @vector_inner

@@ -9,6 +9,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.numerics.kernels import kernel, run_in_ranges
+from vidinpaint.numerics.median import median_of_known
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.same_view import View
 from vidinpaint.numerics.threads import in_threads
@@ -49,8 +50,7 @@ def resting_places(frames: np.ndarray, masks: np.ndarray) -> np.ndarray:
         return cv2.cvtColor(frames[t], cv2.COLOR_RGB2GRAY) * np.float32(255)
 
     samples = np.unique(np.linspace(0, len(frames) - 1, SAMPLES).astype(int))
-    typical = np.zeros(masks.shape[1:], np.float32)
-    run_in_ranges(_median, len(typical), np.stack(in_threads(grey, samples)), masks[samples], typical)
+    typical = median_of_known(np.stack(in_threads(grey, samples)), masks[samples])
     shown, view = typical >= 0, View(typical, ~dilate(typical < 0, 1))
 
     def of_frame(t: int) -> np.ndarray:
@@ -71,28 +71,6 @@ def _resting_in(grey: np.ndarray, known: np.ndarray, typical: np.ndarray) -> np.
         return np.ones(known.shape, bool)
     away, depth = (cv2.distanceTransform((~where).astype(np.uint8), cv2.DIST_L2, 3) for where in (moving, known))
     return np.asarray(away > 2 * depth + CLEAR)
-
-
-@kernel
-def _median(start, stop, greys, masks, typical):  # type: ignore[no-untyped-def]
-    """typical (H, W), zeros: the median of what is known at each place of greys (T, H, W), -1 where nothing is.
-
-    The greys are sorted in place, whole rows at a time and without branches, as vector instructions need it.
-    """
-    T, _, W = masks.shape
-    for y in range(start, stop):
-        counts = typical[y]
-        for t in range(T):
-            new = greys[t, y]
-            for x in range(W):
-                new[x] = np.float32(np.inf) if masks[t, y, x] else new[x]
-                counts[x] += np.float32(not masks[t, y, x])
-            for earlier in range(t):
-                old = greys[earlier, y]
-                for x in range(W):
-                    old[x], new[x] = min(old[x], new[x]), max(old[x], new[x])
-        for x in range(W):
-            typical[y, x] = greys[int(counts[x]) // 2, y, x] if counts[x] else np.float32(-1)
 
 
 @kernel

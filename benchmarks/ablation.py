@@ -89,6 +89,7 @@ STEPS: dict[str, dict[str, Step]] = {
         ),
         "meeting the surroundings": Step(function="vidinpaint.stages.replaced_surroundings.meet_surroundings"),
         "own motion of what is partly hidden": Step(function="vidinpaint.flow.estimate.keep_partly_hidden"),
+        "background and passers-by as two layers": Step(("flow.layers=false",)),
         "things behind the object": Step(
             function="vidinpaint.stages.things_behind.show_things_behind",
             instead=lambda *given: np.zeros(given[3].shape[:3], bool),

@@ -7,7 +7,7 @@ from vidinpaint.stages.detect import Detect
 from vidinpaint.stages.exposure import CompensateExposure, RestoreExposure
 from vidinpaint.stages.finish import Finish
 from vidinpaint.stages.flicker import ReduceFlicker
-from vidinpaint.stages.flow import EstimateFlow
+from vidinpaint.stages.flow import EstimateFlowInLayers
 from vidinpaint.stages.inpaint import Inpaint
 from vidinpaint.stages.mask import OpenMasks, ReadMask
 from vidinpaint.stages.mask_fit import FitMasks, MeasureFit
@@ -42,7 +42,7 @@ graph = Graph(
     compensated=CompensateExposure(),
     at_rest=PropagateAtRest(),
     moving=FindMoving(),
-    flow=EstimateFlow(),
+    flow=EstimateFlowInLayers(),
     propagated=Propagate(),
     completed=Inpaint(),
     background=WeighThinParts(),

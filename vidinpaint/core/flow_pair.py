@@ -35,6 +35,7 @@ class FlowPair:
                     of the frames over `step`, rounded up, while (dx, dy) stay in pixels of the frames
     background      whether it is the background's motion alone, under the masks and beside them
     passing         bool (T, H, W): what passes by beside the masks, and is no background. Default: None, nothing does
+    with_passing    where `passing` is a `disturbed_region`: the flow of all that moves in it. Default: None, it is not
     """
 
     forward: np.ndarray
@@ -45,6 +46,7 @@ class FlowPair:
     step: int = 1
     background: bool = False
     passing: np.ndarray | None = None
+    with_passing: "FlowPair | None" = None
 
     def __post_init__(self) -> None:
         pairs, height, width, _ = self.forward.shape
@@ -68,11 +70,13 @@ class FlowPair:
         """The flow between some consecutive frames; `frames` is a slice with start and stop."""
         pairs = slice(frames.start, max(frames.start, frames.stop - 1))
         passing = None if self.passing is None else self.passing[frames]
-        return replace(self, passing=passing, **{name: getattr(self, name)[pairs] for name in _PER_PAIR})
+        parts = {name: getattr(self, name)[pairs] for name in _PER_PAIR}
+        return replace(self, passing=passing, with_passing=self.with_passing and self.with_passing.cut(frames), **parts)
 
     def copy(self) -> "FlowPair":
         """With arrays of its own; without `passing`."""
-        return replace(self, passing=None, **{name: getattr(self, name).copy() for name in _PER_PAIR})
+        copies = {name: getattr(self, name).copy() for name in _PER_PAIR}
+        return replace(self, passing=None, with_passing=None, **copies)
 
     def scaled(self, step: int) -> "FlowPair":
         """The flow of frames that are `step` times as large; it takes over the arrays, and changes them."""
@@ -80,7 +84,7 @@ class FlowPair:
             return self
         for motion in (self.forward, self.backward):
             motion *= np.float32(step)
-        return replace(self, step=self.step * step)
+        return replace(self, step=self.step * step, with_passing=self.with_passing and self.with_passing.scaled(step))
 
     def halved(self) -> "FlowPair":
         """The flow of frames of half the size, rounded up; without `passing`."""
@@ -102,8 +106,9 @@ class FlowPair:
         if self.passing is not None:
             passing = np.zeros((pairs + 1, height, width), bool)
             passing[region] = self.passing
-        return replace(
-            self, forward=forward, backward=backward, forward_error=errors[0], backward_error=errors[1], passing=passing
+        with_passing = self.with_passing and self.with_passing.placed(box, height, width)
+        return FlowPair(
+            forward, backward, errors[0], errors[1], self.static, self.step, self.background, passing, with_passing
         )
 
     def passing_pixels(self, height: int, width: int) -> np.ndarray | None:

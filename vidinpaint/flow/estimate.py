@@ -12,6 +12,7 @@ from vidinpaint.core.flow_pair import CAMERA_RESTS, FirstFlow, FlowPair, camera_
 from vidinpaint.flow.camera_compensation import compensate_camera
 from vidinpaint.flow.completion import background_planes, complete
 from vidinpaint.flow.consistency import forward_backward_error
+from vidinpaint.flow.disturbance import disturbed_region
 from vidinpaint.flow.inertia import add_inertia
 from vidinpaint.flow.interface import FlowMethod
 from vidinpaint.flow.parallax import with_parallax
@@ -58,6 +59,7 @@ def first_flow(
     guess: Guess | None = None,
     follows: bool = True,
     outlined: bool = True,
+    layers: bool = False,
 ) -> FirstFlow:
     """Flow around the masks by `method`, completed under them.
 
@@ -65,23 +67,22 @@ def first_flow(
     guess    gives a further hypothesis of the motion under the masks. Default: none
     follows  whether the masks may follow an object: only then is the background's motion alone tried. Default: True
     outlined whether they are known to outline one, so that slow motion beside them is another's. Default: True
+    layers   whether what passes a mask that stays gets a flow of its own, see `disturbed_region`. Default: False
     """
     around = flow_around(method, frames, masks)
     forward, backward, still = around
     if still.all() or not masks.any():
         return _without_choice(_flow_pair(forward, backward, still))
     alone, reaching = None, np.inf
+    background = _planes(around, masks) if follows or layers else []
+    if layers and method.completes and (region := disturbed_region(frames, masks, background[0])) is not None:
+        return _without_choice(_in_layers(around, background, masks, region, follows))
     if follows:
-        background = _planes(around, masks)
         reaching = reaching_out(forward, background[0], masks[:-1] & ~still[:, None, None], outlined)
         if reaching < (MOST_REACHING if outlined else MOST_REACHING_LOOSE):
             passing = passing_things(forward, backward, background, masks, still)
-            ahead, behind = _alone(around, background, masks | passing, method.completes)
-            if method.completes:
-                keep_partly_hidden(ahead, forward, backward, masks[:-1], masks[1:], passing[:-1])
-                keep_partly_hidden(behind, backward, forward, masks[1:], masks[:-1], passing[1:])
-            alone = replace(_flow_pair(ahead, behind, still), background=True, passing=passing)
-        del background  # large
+            alone = _background_alone(around, background, masks, passing, method.completes)
+    del background  # large
     if alone and reaching < HARDLY_REACHING:
         if method.completes and (not outlined or np.median(lengths(alone.camera[0])) < SLOW_CAMERA):
             return FirstFlow(_with_inertia(around, masks, follows), alone, hides_all=True)
@@ -95,6 +96,25 @@ def first_flow(
             add_inertia(ahead, behind, masks, still)
         completed = _flow_pair(ahead, behind, still)
     return FirstFlow(completed, alone or completed)
+
+
+def _in_layers(
+    around: FlowAround, background: Sequence[np.ndarray], masks: np.ndarray, region: np.ndarray, follows: bool
+) -> FlowPair:
+    """The background's motion alone, and beside it that of what passes in the `disturbed_region`."""
+    calm = _background_alone(around, background, masks, region, exact=True)
+    return replace(calm, with_passing=_with_inertia(around, masks, follows))
+
+
+def _background_alone(
+    around: FlowAround, background: Sequence[np.ndarray], masks: np.ndarray, passing: np.ndarray, exact: bool
+) -> FlowPair:
+    """As `_alone`, also where something passes; if the flow is exact, what is partly hidden keeps its motion."""
+    ahead, behind = _alone(around, background, masks | passing, exact)
+    if exact:
+        keep_partly_hidden(ahead, around.forward, around.backward, masks[:-1], masks[1:], passing[:-1])
+        keep_partly_hidden(behind, around.backward, around.forward, masks[1:], masks[:-1], passing[1:])
+    return replace(_flow_pair(ahead, behind, around.still), background=True, passing=passing)
 
 
 def _with_inertia(around: FlowAround, masks: np.ndarray, follows: bool) -> FlowPair:

@@ -98,7 +98,8 @@ class EstimateFlow(Settings):
             if strokes and passes == 1 and method.completes and not (follows or self.learned):
                 flow = continued_flow(method, frames, mask)
             else:
-                flow = self._estimate(method, frames, mask, follows, mask_fit.follows, passes)
+                layers = self._has_layers() and not strokes
+                flow = self._estimate(method, frames, mask, follows, mask_fit.follows, passes, layers)
             return with_local_cuts(flow, frames, mask)
 
         if not at_rest.is_from(Source.PROPAGATED).any():
@@ -110,10 +111,11 @@ class EstimateFlow(Settings):
         return flow.placed(around, *unknown.shape[1:]).scaled(1 << steps)
 
     def _estimate(
-        self, method: FlowMethod, frames: np.ndarray, mask: np.ndarray, follows: bool, outlined: bool, passes: int
-    ) -> FlowPair:
-        """follows, outlined: see `first_flow`; passes: as the setting."""
-        first = first_flow(method, frames, mask, self._initial_guess(), follows, outlined)
+        self, method: FlowMethod, frames: np.ndarray, mask: np.ndarray, follows: bool, outlined: bool, passes: int,
+        layers: bool,
+    ) -> FlowPair:  # fmt: skip
+        """follows, outlined, layers: see `first_flow`; passes: as the setting."""
+        first = first_flow(method, frames, mask, self._initial_guess(), follows, outlined, layers)
         flow = first.background if follows_background(frames, mask, first, outlined) else first.completed
         del first  # large, and no longer needed
         if flow.background:
@@ -124,11 +126,29 @@ class EstimateFlow(Settings):
             flow = refined_flow(method, _draft(frames, mask, flow), mask, flow)
         return flow
 
+    def _has_layers(self) -> bool:
+        return False
+
     def _initial_guess(self) -> Guess | None:
         return LearnedCompletion() if self.learned else None
 
     def _build_method(self, name: str) -> Any:
         return build("flow_methods", name, self.options.get(name, {}))
+
+
+@dataclass(frozen=True)
+class EstimateFlowInLayers(EstimateFlow):
+    """Estimates flow around the mask and completes it under the mask; what passes by may get a flow of its own.
+
+    For pipelines with `ShowThingsBehind`, which brings that back.
+    """
+
+    layers: bool = setting(
+        True, "Whether the background behind a mask that stays is completed first, without whoever passes by."
+    )
+
+    def _has_layers(self) -> bool:
+        return self.layers
 
 
 def _surroundings(unknown: np.ndarray, steps: int, height: int, width: int) -> Box:

@@ -14,6 +14,7 @@ from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import setting
 from vidinpaint.core.window import Box, Plan, Window
 from vidinpaint.flow.dis import Dis
+from vidinpaint.flow.disturbance import disturbed_shares
 from vidinpaint.inpainters.interface import VideoInpainter, inpaint_frames
 from vidinpaint.numerics.channels import pixels_where
 from vidinpaint.numerics.laplace import interpolate_in_place
@@ -38,6 +39,7 @@ MIN_UNFILLED, MIN_UNFILLED_THIN = 0.04, 0.15
 worth their cost."""
 HARDLY_FOUND = 0.9
 """Unfilled share of thin masks from which on a window that has its shot alone does better with reference frames."""
+DISTURBED = 0.05  # share of a mask that something passes, at which a frame counts half as a key frame
 PATCHES, MOVING_PATCHES, SMOOTH = "patchmatch", "video_patchmatch", "harmonic"
 MAX_MOVING = 1_000_000  # pixels of all frames of a crop whose motion is synthesised; a core takes two minutes
 
@@ -99,9 +101,10 @@ class Inpaint(UsesInpainters):
         is_smooth = self.remainder_method == SMOOTH and SMOOTH not in self.options  # then all frames are done at once
         remainder = None if is_smooth else image_synthesis(self.remainder_method, self.options, 1.0)
         pixels, mismatch = propagated.pixels, propagated.mismatch
+        own_flow = flow.cut(window.owned)
         origin = synthesise_remaining(
-            pixels, unknown, flow.cut(window.owned), key_frames, remainder, mismatch, propagated.doubted,
-            key_frames.preference(), propagated.strain, propagated.luma,
+            pixels, unknown, own_flow, key_frames, remainder, mismatch, propagated.doubted,
+            key_frames.preference() * _calm(propagated, own_flow), propagated.strain, propagated.luma,
         )  # fmt: skip
         source = propagated.source_with(Source.SYNTHESISED, propagated.unfilled)
         for key, key_source in key_frames.sources.items():
@@ -175,6 +178,12 @@ class _KeyFrames:
         whole = Box(0, 0, frame.width, frame.height)
         mask = self.mask[number : number + 1]
         return ShotFrame.of(index, rgb_from_planes(frame, whole, mask)[0], mask[0])
+
+
+def _calm(canvas: Canvas, flow: FlowPair) -> np.ndarray | float:
+    """float64 (T,): weights of the frames, low where something passes a mask that stays."""
+    region = flow.passing_pixels(*canvas.source.shape[1:]) if flow.with_passing else None
+    return 1.0 if region is None else 1 / (1 + disturbed_shares(region, canvas.inpainted) / DISTURBED)
 
 
 def _has_shot_alone(window: Window, plan: Plan) -> bool:

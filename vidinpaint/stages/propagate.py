@@ -30,6 +30,8 @@ class Propagate:
     def __call__(self, clip: Clip, at_rest: Canvas, moving: np.ndarray, flow: FlowPair, window: Window) -> Canvas:
         pixels, unknown = at_rest.pixels, moving.copy()
         owned, doubted = window.owned, flow.passing_pixels(*moving.shape[1:])
+        if doubted is not None and flow.with_passing:
+            doubted = doubted & ~at_rest.inpainted  # under the masks, the background is completed everywhere
         if flow.background:
             unknown |= stained(pixels, moving, flow)
         if doubted is not None:

@@ -10,12 +10,16 @@ from vidinpaint.core.clip import ReadPixels
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.window import Window
+from vidinpaint.propagation.passers_by import show_passers_by
 from vidinpaint.propagation.things_behind import show_things_behind
 
 
 @dataclass(frozen=True)
 class ShowThingsBehind:
-    """Completes those of whom the object hides a part, such as somebody who walks behind it, along their own motion."""
+    """Completes those of whom the object hides a part, such as somebody who walks behind it, along their own motion.
+
+    Behind a mask that moves, each as a whole; at one that stays, pixel by pixel along the flow.
+    """
 
     name: ClassVar[str] = "things_behind"
     phase: ClassVar[Phase] = "compute"
@@ -27,6 +31,9 @@ class ShowThingsBehind:
         passing = flow.passing_pixels(*crop_mask.shape[1:])
         if passing is None or not passing.any():
             return seamless
+        if flow.with_passing:
+            show_passers_by(original, crop_mask, passing, flow, seamless.pixels, window.owned)
+            return Canvas(seamless.pixels, seamless.source, doubted=passing[window.owned], luma=seamless.luma)
         shown = show_things_behind(original, crop_mask, flow, seamless.pixels, window.owned)
         source = seamless.source_with(Source.PROPAGATED, shown)
         return Canvas(seamless.pixels, source, doubted=shown | passing[window.owned], luma=seamless.luma)

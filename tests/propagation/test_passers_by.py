@@ -1,0 +1,89 @@
+"""Somebody passes a mask that stays: no bit of her is left under it, and she is not cut off while she passes."""
+
+from typing import Any
+
+import numpy as np
+import pytest
+
+import vidinpaint
+from tests.scenes import box_masks, pan, spray, texture
+from vidinpaint.flow.disturbance import disturbed_region
+from vidinpaint.flow.transients import ground_places, transients
+from vidinpaint.numerics.morphology import dilate
+
+T, H, W = 44, 120, 200
+MASKS = box_masks(T, H, W, (90, 34, 30, 56))
+
+
+def scene(speed: int = 8, camera: float = 0.0) -> tuple[np.ndarray, np.ndarray]:
+    """Frames float32 of green ground and somebody in red who crosses it early, and where she is."""
+    frames = (0.3 + 0.3 * pan(T, H, W, camera)) * np.float32([0.5, 1, 0.6])
+    walker = np.zeros((T, H, W), bool)
+    clothes = (0.6 + 0.4 * texture(70, 26, seed=1)) * np.float32([1, 0.2, 0.2])
+    for t, left in enumerate(range(50, W - 26, speed)[:T]):
+        frames[t, 25:95, left : left + 26], walker[t, 25:95, left : left + 26] = clothes, True
+    return frames, walker
+
+
+def plane(camera: float) -> np.ndarray:
+    return np.broadcast_to(np.float32([-camera, 0]), (T - 1, H, W, 2))
+
+
+def red(frames: np.ndarray) -> np.ndarray:
+    return np.asarray(frames[..., 0] > frames[..., 1])
+
+
+def inpainted(frames: np.ndarray, masks: np.ndarray = MASKS, **options: Any) -> np.ndarray:
+    given = np.where(masks[..., None], 0, np.rint(255 * frames)).astype(np.uint8)
+    result = vidinpaint.inpaint(given, masks, grow=0, **options)
+    assert np.array_equal(result[~masks], given[~masks])
+    return np.asarray(result)
+
+
+@pytest.mark.parametrize("camera", [0.0, 1.0])
+def test_she_is_transient_and_the_ground_is_not(camera: float) -> None:
+    frames, walker = scene(camera=camera)
+    found = transients(np.where(MASKS[..., None], np.float32(1), frames), MASKS, ground_places(plane(camera)))
+    assert found[walker & ~MASKS].mean() > 0.95
+    assert not (found & ~dilate(walker | MASKS, 12))[..., :170].any()  # few frames show the edge that comes into view
+    assert not found[MASKS].any()
+
+
+def test_the_region_holds_what_is_hidden_of_her_and_ends_when_she_has_gone() -> None:
+    frames, walker = scene()
+    region = disturbed_region(frames, MASKS, plane(0))
+    assert region is not None
+    assert region[walker & MASKS].all()
+    assert not region[16:].any()
+
+
+@pytest.mark.parametrize("why", ["nobody passes", "the mask moves on", "all around it is restless", "too few frames"])
+def test_there_is_no_region(why: str) -> None:
+    frames, walker = scene()
+    masks, count = MASKS, 10 if why == "too few frames" else T
+    if why == "nobody passes":
+        frames = frames[[-1] * T]
+    if why == "the mask moves on":
+        masks = np.stack([np.roll(mask, -3 * t, 1) for t, mask in enumerate(MASKS)])
+    if why == "all around it is restless":
+        frames[:, :, 120:] = np.where(walker[..., None], frames, spray(T, H, W))[:, :, 120:]
+    assert disturbed_region(frames[:count], masks[:count], plane(0)[: count - 1]) is None
+
+
+def test_no_bit_of_her_stays_behind() -> None:
+    frames, _ = scene()
+    assert red(inpainted(frames, settings=["flow.layers=false"]))[20:].sum() > 200
+    assert not red(inpainted(frames))[20:].any()
+
+
+@pytest.mark.parametrize("pipeline", ["object_removal", "watermark_removal"])
+def test_she_is_seen_while_she_passes(pipeline: str) -> None:
+    frames, walker = scene(speed=4)
+    assert red(inpainted(frames, pipeline=pipeline))[walker & MASKS].mean() > 0.6
+
+
+def test_windows_with_context_show_her_too() -> None:
+    frames, walker = (each[::-1] for each in scene(speed=4))
+    shown = red(inpainted(frames, settings=["plan.length=22", "plan.context=12"]))
+    assert shown[walker & MASKS].mean() > 0.6
+    assert not shown[:10].any()

@@ -1,0 +1,90 @@
+"""`disturbed_region`: where and when something passes a mask that stays at its place on the ground.
+
+No frame shows the background there, so whatever gets under such a mask stays for the rest of the shot: a bit of a
+passer-by would stand there as a ghost. So the background is completed without these regions, and they come afterwards.
+"""
+
+import cv2
+import numpy as np
+
+from vidinpaint.flow.transients import aligned, ground_places, transients
+from vidinpaint.numerics.channels import channel_max
+from vidinpaint.numerics.morphology import areas, dilate, distance_outside
+from vidinpaint.numerics.threads import in_threads
+
+STAY, MIN_STAYING = 12, 0.4  # frames, and the share of a mask that still hides the same ground after them
+TOUCHING, RECENT = 6, 3  # pixels from the masks of so many frames before and after, where a thing counts
+MIN_AREA = 150  # pixels of a thing
+AROUND, DEPTHS, LASTING = 32, 1.5, 3
+"""Where a thing may have a hidden part: so many pixels around it, or depths of the mask, and frames before and after.
+With 20 pixels and 1 frame, 17 cases lost half a decibel."""
+NEAR = 40  # pixels from all masks; what is farther is no source, and no model for synthesis
+LEAST, MOST = 0.25, 0.9  # disturbed share of a mask: in some frame, and in the mean of all
+RING, LATER, CHANGED = (3, 16), 4, 10 / 255  # pixels from a mask, and by how much they change within so many frames
+MAX_RESTLESS = 0.08
+"""Share of the undisturbed ring that changes. Beyond it the mask lies on something that moves all the time, and there
+is no calm background to keep: of 24 such cases, 19 had a larger feature distance in two layers."""
+
+
+def disturbed_region(frames: np.ndarray, masks: np.ndarray, plane: np.ndarray) -> np.ndarray | None:
+    """bool (T, H, W), under the masks and beside them; None if these move on, or are disturbed never or all the time.
+
+    frames  float32 (T, H, W, 3) RGB in [0, 1], of one exposure
+    masks   bool (T, H, W), True = inpaint
+    plane   float32 (T - 1, H, W, 2): the motion of the background's plane to the next frame, in pixels
+    """
+    places = ground_places(plane)
+    if not _stay(masks, places):
+        return None
+    things = transients(frames, masks, places)
+    around = np.stack(in_threads(lambda t: _around(things[t], _any_near(masks, t, RECENT)), range(len(masks))))
+    region = np.stack([_any_near(around, t, LASTING) for t in range(len(masks))])
+    region &= dilate(np.logical_or.reduce(masks), NEAR)
+    shares = disturbed_shares(region, masks)[masks.any((1, 2))]
+    is_passed = shares.max() >= LEAST and shares.mean() <= MOST
+    return region if is_passed and _is_calm(frames, masks, region, places) else None
+
+
+def disturbed_shares(region: np.ndarray, masks: np.ndarray) -> np.ndarray:
+    """float64 (T,): the share of each mask that lies in the region; both bool (T, H, W)."""
+    return np.asarray(areas(region & masks) / np.maximum(areas(masks), 1))
+
+
+def _stay(masks: np.ndarray, places: np.ndarray) -> bool:
+    """Whether most masks hide much of the same ground `STAY` frames later."""
+
+    def staying(t: int) -> float:
+        later = aligned(masks[t + STAY].astype(np.float32), places[t], places[t + STAY])
+        return float(later[masks[t]].mean())
+
+    shares = [staying(t) for t in range(0, len(masks) - STAY, STAY // 3) if masks[t].any()]
+    return bool(shares and np.median(shares) >= MIN_STAYING)
+
+
+def _is_calm(frames: np.ndarray, masks: np.ndarray, region: np.ndarray, places: np.ndarray) -> bool:
+    """Whether in most frames the ground around the mask, outside the region, is the same `LATER` frames later."""
+
+    def changes(t: int) -> np.ndarray:
+        both = [t, t + LATER]
+        clear = ~(dilate(masks[both], RING[0]) | region[both])
+        ring = dilate(masks[t], RING[1]) & clear[0] & (aligned(clear[1].astype(np.float32), *places[both]) > 0.99)
+        first, later = (cv2.blur(frames[each], (3, 3)) for each in both)
+        return np.asarray(channel_max(np.abs(aligned(later, *places[both]) - first))[ring] > CHANGED)
+
+    rings = in_threads(changes, range(0, len(masks) - LATER, 2))
+    shares = [ring.mean() for ring in rings if len(ring) > MIN_AREA]
+    return bool(shares and np.median(shares) <= MAX_RESTLESS)
+
+
+def _any_near(masks: np.ndarray, t: int, frames: int) -> np.ndarray:
+    return np.asarray(masks[max(0, t - frames) : t + frames + 1].any(0))
+
+
+def _around(things: np.ndarray, mask: np.ndarray) -> np.ndarray:
+    """bool (H, W): the large things that touch a mask, and what is around them."""
+    if not things.any():
+        return things
+    count, label, stats, _ = cv2.connectedComponentsWithStats(things.view(np.uint8))
+    touches = np.bincount(label[dilate(mask, TOUCHING) & things], minlength=count) > 0
+    chosen = (touches & (stats[:, cv2.CC_STAT_AREA] > MIN_AREA)).take(label)
+    return dilate(chosen, max(AROUND, round(DEPTHS * distance_outside(mask).max()))) if chosen.any() else chosen

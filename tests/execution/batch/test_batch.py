@@ -109,7 +109,7 @@ def test_windows_of_a_killed_driver_are_kept(
     stable_records(out)  # its workers end after their current tasks
     before = stored(out)
     finished = len(list(out.glob("*.mp4")))
-    assert 6 <= len(before) < 18
+    assert 6 <= 6 * finished + len(before) < 18  # a clip may be finished, and its records gone, before the kill
     assert main(["batch", "--status", str(out)]) == 0
     assert "begun" in capsys.readouterr().out
     records = sorted(out.glob(".vidinpaint/clips/*/??????.json"))
@@ -121,7 +121,8 @@ def test_windows_of_a_killed_driver_are_kept(
     assert pixels(out) == pixels(expected)
     assert len(events(out, "begin")) == 2
     second_run = (out / ".vidinpaint" / "events.jsonl").read_text().rpartition('"begin"')[2].splitlines()[1:]
-    assert sum(json.loads(line)["event"] == "inpainted" for line in second_run) == 20 - 6 * finished - len(before)
+    missing = 18 - 6 * finished - len(before)
+    assert sum(json.loads(line)["event"] == "inpainted" for line in second_run) == missing + len(records[:2])
 
 
 @interruptible.posix_only

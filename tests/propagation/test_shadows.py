@@ -225,7 +225,7 @@ def test_a_shadow_goes_although_the_ground_under_it_seems_to_pass_by(monkeypatch
     frames, masks, truth = moving_object()
     shadow = (frames != truth).any(-1) & ~masks
     ramp = box_masks(T, H, W, (70, 70, 90, 30))
-    monkeypatch.setattr("vidinpaint.stages.shadow_search.passing_by", lambda _, hidden: ramp & ~hidden)
+    monkeypatch.setattr("vidinpaint.propagation.shadows.search.passing_by", lambda _, hidden: ramp & ~hidden)
     result = vidinpaint.inpaint(frames, masks, shadows=True)
     assert np.abs(result[shadow].astype(int) - truth[shadow]).mean() < 10
 
@@ -235,8 +235,8 @@ def test_a_shadow_does_not_blink_where_it_touches_what_passes_by(monkeypatch: py
     shadow, joined = (frames != truth).any(-1) & ~masks, NOTHING.copy()
     frames[shadow] //= 3  # as dark as under a car
     joined[6] = dilate(masks[6] | shadow[6], 6)
-    monkeypatch.setattr("vidinpaint.stages.shadow_search.apart", lambda _, hidden: joined & ~hidden)
-    monkeypatch.setattr("vidinpaint.stages.shadow_search.shadow_gain", lambda *_: None)
+    monkeypatch.setattr("vidinpaint.propagation.shadows.search.apart", lambda _, hidden: joined & ~hidden)
+    monkeypatch.setattr("vidinpaint.propagation.shadows.search.shadow_gain", lambda *_: None)
     result = vidinpaint.inpaint(frames, masks, shadows=True)
     assert np.abs(result.astype(int) - truth)[6][shadow[6]].mean() < 10
 

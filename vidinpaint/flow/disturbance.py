@@ -23,7 +23,7 @@ LEAST, MOST = 0.25, 0.9  # disturbed share of a mask: in some frame, and in the 
 RING, LATER, CHANGED = (3, 16), 4, 10 / 255  # pixels from a mask, and by how much they change within so many frames
 MAX_RESTLESS = 0.08
 """Share of the undisturbed ring that changes. Beyond it the mask lies on something that moves all the time, and there
-is no calm background to keep: of 24 such cases, 19 had a larger feature distance in two layers."""
+is no calm background to keep: of 25 such cases, 19 had a larger feature distance in two layers."""
 
 
 def disturbed_region(frames: np.ndarray, masks: np.ndarray, plane: np.ndarray) -> np.ndarray | None:

@@ -8,7 +8,8 @@ import pytest
 import vidinpaint
 from tests.scenes import box_masks, pan, spray, texture
 from vidinpaint.flow.disturbance import disturbed_region
-from vidinpaint.flow.transients import ground_places, transients
+from vidinpaint.flow.ground_places import ground_places
+from vidinpaint.flow.transients import transients
 from vidinpaint.numerics.morphology import dilate
 
 T, H, W = 44, 120, 200

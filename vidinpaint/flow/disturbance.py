@@ -7,7 +7,8 @@ passer-by would stand there as a ghost. So the background is completed without t
 import cv2
 import numpy as np
 
-from vidinpaint.flow.transients import aligned, ground_places, transients
+from vidinpaint.flow.ground_places import aligned, ground_places
+from vidinpaint.flow.transients import transients
 from vidinpaint.numerics.channels import channel_max
 from vidinpaint.numerics.morphology import areas, dilate, distance_outside
 from vidinpaint.numerics.threads import in_threads

@@ -5,12 +5,11 @@ the background's plane, does not. Source: Cucchiara et al. 2003, Detecting Movin
 Streams, section 2, for the median as the background.
 """
 
-from itertools import accumulate
-
 import cv2
 import numpy as np
 
 from vidinpaint.flow.downscaling import downscaled, downscaling_steps
+from vidinpaint.flow.ground_places import aligned
 from vidinpaint.numerics.channels import channel_max
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.median import median_of_known
@@ -26,21 +25,6 @@ MAX_SPREAD = 12 / 255  # typical difference of a place that is restless, such as
 GRAIN, CLOSED = np.ones((3, 3), np.uint8), np.ones((5, 5), np.uint8)
 EDGE = 2  # small pixels around a thing
 SURROUNDED = 0.4  # share of its surroundings from which on a place that few frames show belongs to a thing
-
-
-def ground_places(forward: np.ndarray) -> np.ndarray:
-    """float64 (T, 3, 3): homographies from the first frame to each, given the plane's flow float32 (T - 1, H, W, 2)."""
-    height, width = forward.shape[1:3]
-    x, y = np.array([[1, 5, 5, 1], [1, 1, 5, 5]]) * [[width], [height]] // 6
-    corners = np.stack([x, y], 1).astype(np.float32)
-    steps = (cv2.getPerspectiveTransform(corners, corners + flow[y, x]) for flow in forward)
-    return np.stack([*accumulate(steps, lambda so_far, step: step @ so_far, initial=np.eye(3))])
-
-
-def aligned(picture: np.ndarray, wanted: np.ndarray, own: np.ndarray) -> np.ndarray:
-    """A picture (H, W) or (H, W, C) as another frame would show it, 0 beyond its edge; see `ground_places` for both."""
-    flags = cv2.INTER_LINEAR | cv2.WARP_INVERSE_MAP
-    return np.asarray(cv2.warpPerspective(picture, own @ np.linalg.pinv(wanted), picture.shape[1::-1], flags=flags))
 
 
 def transients(frames: np.ndarray, masks: np.ndarray, places: np.ndarray) -> np.ndarray:

@@ -18,6 +18,7 @@ from vidinpaint.numerics.resampling import block_means
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.video.pixels.chroma import downsample, upsample, with_reach
 from vidinpaint.video.pixels.clean_chroma import clean_chroma
+from vidinpaint.video.pixels.out_of_gamut import RING, out_of_gamut
 
 _LUMA: dict[Matrix, tuple[float, float]] = {  # luma weights of red and blue
     "bt601": (0.299, 0.114),
@@ -138,6 +139,7 @@ def composite_into_planes(
     """Write a crop's pixels into the planes, in place: luma under the masks, and chroma that holds colour from there.
 
     Chroma samples hold colour from under a mask if their block, or the pixels beside it (`with_reach`), touch the mask.
+    Codes stay in the nominal range, unless the colours around a mask do not (`out_of_gamut`).
 
     planes   writable arrays of whole frames, (T, H, W) or the chroma's size; the alpha plane stays unchanged
     pixels   float32 (T, h, w, 3) RGB in [0, 1] of the crop `box`; those outside the masks only serve as neighbours of
@@ -239,9 +241,13 @@ def _composite_frame(
     """One frame of `composite_into_planes`: `crop` is (box, pixels), `target` is (box around the mask, mask)."""
     (box, pixels), (mask_box, mask) = crop, target
     height, width = planes[0].shape
-    area = _aligned(mask_box, format, width, height)
+    area = _aligned(mask_box.expanded(RING, RING, width, height), format, width, height)
     codes = _codes(planes, format, colour, area)
-    _copy_overlap(codes, area, _from_rgb(pixels, format, colour), box)
+    shown, placed = _to_rgb(codes, format, colour), _placed(mask, mask_box, area, format)
+    rgb = shown.copy()
+    _copy_overlap(rgb, area, pixels, box)
+    beyond = out_of_gamut(shown, rgb, placed[: area.height, : area.width])
+    codes = _from_rgb(rgb if beyond is None else beyond, format, colour)
     inner = (slice(mask_box.y - area.y, None), slice(mask_box.x - area.x, None))
     for index in range(format.colour_planes):
         new = codes[..., index]
@@ -252,12 +258,13 @@ def _composite_frame(
                     new = downsample(new, axis, centred)
             y, x = area.y >> format.chroma_y, area.x >> format.chroma_x
             region = (slice(y, y + new.shape[0]), slice(x, x + new.shape[1]))
-            region_mask = _block_max(_with_chroma_reach(_placed(mask, mask_box, area, format), format), format)
+            region_mask = _block_max(_with_chroma_reach(placed, format), format)
             if weight is not None:
                 region_weight = _block_max(_placed(np.where(mask, weight, 0), mask_box, area, format), format)
         else:
             new = new[inner][: mask_box.height, : mask_box.width]
-        _write(planes[index][region], new, region_mask, region_weight, _code_range(format, colour, index))
+        limits = _code_range(format, colour, index) if beyond is None else _widest_range(format, colour)
+        _write(planes[index][region], new, region_mask, region_weight, limits)
 
 
 def _aligned(box: Box, format: PixelFormat, width: int, height: int) -> Box:
@@ -321,6 +328,12 @@ def _code_range(format: PixelFormat, colour: Colour, index: int) -> tuple[int, i
         return 0, 2**format.bits - 1
     scale = 2 ** (format.bits - 8)
     return 16 * scale, (240 if index else 235) * scale
+
+
+def _widest_range(format: PixelFormat, colour: Colour) -> tuple[int, int]:
+    """The smallest and the largest code that a picture may have; limited range reserves the ends for timing."""
+    reserved = 0 if colour.full_range else 2 ** (format.bits - 8)
+    return reserved, 2**format.bits - 1 - reserved
 
 
 @lru_cache(maxsize=32)

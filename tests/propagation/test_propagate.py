@@ -213,3 +213,11 @@ def test_a_thing_in_other_light_leaves_no_glow_on_the_dark_beside_it() -> None:
     masks[0, 16:48, 16:48] = True
     propagate(frames, masks, uniform_flow(2, 64, 64, 0.0))
     assert np.abs(frames[0, 16:32] - 0.1).max() < 0.01  # 0.09 if all neighbours are tied alike
+
+
+def test_pixels_that_remain_take_no_colour_from_what_passes_beside_them() -> None:
+    unknown, doubted = box_masks(2, 40, 60, (20, 10, 20, 1)), box_masks(2, 40, 60, (10, 2, 40, 8))
+    pixels = np.where(doubted[..., None], 0, np.full((2, 40, 60, 3), 0.8, np.float32))
+    synthesise_remaining(pixels, unknown, uniform_flow(2, 40, 60, 0.0), lambda _, image, __: image, doubted=doubted)
+    assert np.allclose(pixels[~doubted], 0.8, atol=1e-3)
+    assert not pixels[doubted].any()

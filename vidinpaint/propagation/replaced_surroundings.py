@@ -18,33 +18,43 @@ BORDER = 2  # pixels beside a mask that are compared
 MAX_STEP = 20 / 255  # a larger difference is that of a thing or a deep shadow, which must not spread
 MAX_HAZE = 80 / 255  # the same where all colours are brighter: smoke, dust and spray have no edge of their own
 MAX_SHADE = 40 / 255  # where all are darker: left as it is, a faint shadow would end in a hard edge at the mask
+SAME = 1e-5  # a smaller difference is rounding
 SIGMA = 1.4  # pixels that are averaged, so that grain does not spread either
 REACH = 12.0  # pixels over which the correction falls by a factor of e
 
 
-def meet_surroundings(pixels: np.ndarray, original: ReadPixels, masks: np.ndarray) -> None:
-    """Correct the masked pixels, in place.
+def meet_surroundings(
+    pixels: np.ndarray, original: ReadPixels, masks: np.ndarray, passing: np.ndarray | None = None
+) -> None:
+    """Correct the masked pixels, in place, and those beside them: these then differ from the clip by what is left.
 
     pixels    float32 (T, H, W, 3) in [0, 1]: the result with all that was replaced
     original  reads the clip
     masks     bool (T, H, W), True = what is removed
+    passing   bool (T, H, W): pixels to which the masked ones were not tied. Where no other frame has replaced them,
+              the masked ones are continued in their place. Default: none
     """
 
     def meet(t: int) -> None:
         box = bounding_box(masks[t])
-        if box:
-            box = box.expanded(BORDER, BORDER, *masks.shape[:0:-1])
-            region = (t, *box.slices)
-            step = original(t, box) - pixels[region]
-            pixels[region] = np.clip(pixels[region] + _correction(step, masks[region]), 0, 1)
+        if not box:
+            return
+        box = box.expanded(BORDER, BORDER, *masks.shape[:0:-1])
+        region = (t, *box.slices)
+        picture, shown, mask = pixels[region], original(t, box), masks[region]
+        border = dilate(mask, BORDER, "square") & ~mask
+        if passing is not None and passing[region].any():
+            untied = border & passing[region] & (channel_max(np.abs(shown - picture)) < SAME)
+            picture = pixels_where(untied, push_pull(picture, mask), picture)
+        pixels[region] = np.clip(picture + _correction(shown - picture, mask, border), 0, 1)
 
     in_threads(meet, range(len(pixels)))
 
 
-def _correction(step: np.ndarray, mask: np.ndarray) -> np.ndarray:
-    """float32 (H, W, 3), 0 outside the mask; step float32 (H, W, 3) counts only beside it."""
-    border = dilate(mask, BORDER, "square") & ~mask
+def _correction(step: np.ndarray, mask: np.ndarray, border: np.ndarray) -> np.ndarray:
+    """float32 (H, W, 3), 0 outside the mask and its border; step float32 (H, W, 3) counts only in the border."""
     most = np.select([channel_min(step) > 0, channel_max(step) < 0], [MAX_HAZE, MAX_SHADE], MAX_STEP)
     faint = pixels_where(border & (channel_max(np.abs(step)) < most), step, np.zeros_like(step))
     mean = local_mean(faint, border, SIGMA)
-    return np.asarray(push_pull(mean, border) * per_channel(mask * np.exp((1 - distance_outside(mask)) / REACH)))
+    fading = mask * np.exp((1 - distance_outside(mask)) / REACH) + border
+    return np.asarray(push_pull(mean, border) * per_channel(fading))

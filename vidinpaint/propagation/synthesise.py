@@ -13,6 +13,7 @@ from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.flow.strain import mean_strain
 from vidinpaint.numerics.laplace import interpolate_in_place
 from vidinpaint.numerics.morphology import areas
+from vidinpaint.numerics.threads import in_threads
 from vidinpaint.propagation.mismatch import set_matching
 from vidinpaint.propagation.propagate import LENIENT, propagate_once
 
@@ -69,8 +70,10 @@ def synthesise_remaining(
     if inpaint_remainder:
         for t in np.flatnonzero(unknown.any((1, 2))):
             pixels[t] = inpaint_remainder(pixels[t], unknown[t])
-    else:
+    elif doubted is None:
         interpolate_in_place(pixels, unknown)
+    else:
+        in_threads(lambda t: _interpolate(pixels[t], unknown[t], doubted[t]), np.flatnonzero(areas(unknown)))
     unknown[:] = False
     usable = np.flatnonzero(~fully_masked)
     for t in np.flatnonzero(fully_masked):
@@ -79,6 +82,13 @@ def synthesise_remaining(
             raise MaskCoverageError("at least one known pixel in each window", actual, "Make the masks smaller.")
         pixels[t] = pixels[usable[np.argmin(np.abs(usable - t))]]
     return origin
+
+
+def _interpolate(picture: np.ndarray, unknown: np.ndarray, doubted: np.ndarray) -> None:
+    """In place, and not from doubted pixels: beside these, traces find no source, and a rim is left in every frame."""
+    smooth, unused = picture.copy(), unknown | doubted
+    interpolate_in_place(smooth[None], (unknown if unused.all() else unused)[None])
+    picture[unknown] = smooth[unknown]
 
 
 def _key_frame(remaining: np.ndarray) -> int:

@@ -26,5 +26,6 @@ class MeetSurroundings:
     ) -> Canvas:
         owned = window.owned
         if flow.background:
-            meet_surroundings(steady.pixels, lambda t, box: original(owned.start + t, box), crop_mask[owned])
+            passing = flow.cut(owned).passing_pixels(*crop_mask.shape[1:]) if flow.with_passing else None
+            meet_surroundings(steady.pixels, lambda t, box: original(owned.start + t, box), crop_mask[owned], passing)
         return steady

@@ -76,3 +76,13 @@ def test_a_correction_does_not_draw_the_outline_of_the_mask() -> None:
     frames[4, 18:26] = 0.2  # something darts through the mask and its surroundings
     row = reduced(frames, motion())[4, 22, :50, 0]
     assert np.abs(np.diff(row)).max() < 0.5 * np.ptp(row)
+
+
+def test_a_large_correction_does_not_draw_the_outline_of_the_mask() -> None:
+    """One frame is dark, also around the middle of a side of its mask, as if something passed."""
+    frames = np.full_like(TRUTH, 0.8)
+    frames[4, 16:28, 28:50] = 0.1
+    still = replace(FlowPair.zero(T, H, W), static=np.zeros(T - 1, bool))
+    across = reduced(frames, still)[4, 22, 30:42, 0]
+    assert across[-1] > across[0] + 0.01
+    assert np.abs(np.diff(across)).max() < 8 / 255  # within four pixels, it would be 40

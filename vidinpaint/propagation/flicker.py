@@ -17,6 +17,7 @@ from vidinpaint.core.flow_pair import NOT_FOLLOWED, FlowPair
 from vidinpaint.core.window import Box
 from vidinpaint.numerics.channels import channel_mean
 from vidinpaint.numerics.kernels import kernel
+from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.median import median
 from vidinpaint.numerics.morphology import bounding_box, dilate
 from vidinpaint.numerics.threads import in_threads
@@ -27,7 +28,7 @@ AROUND = 5  # pixels around a mask whose change is the usual one
 AVERAGED = 5  # pixels of a side that flicker together
 MIN_FLICKER, MIN_RATIO = 1 / 255, 1.3  # of a correction: its size, and its square relative to the usual one
 HALF_TRUSTED, HOPELESS = 3.0, 100.0  # forward-backward error at which a frame counts half, and the largest that counts
-FADE = 4  # pixels inside a mask over which a correction sets in
+FADE, STEEPEST = 4, 1 / 255  # pixels inside a mask over which a correction sets in, at least; its largest slope
 MIN_SHARE = 0.01  # of the inpainted pixels of a frame, which must flicker for it to be corrected
 
 
@@ -74,15 +75,26 @@ def _correction(
         weight = compared * _trust(error, flow.step, box)
         _add_difference(pixels[t], pixels[other], nothing, motion, flow.step, box.y, box.x, weight, colour, change)
     change /= 3  # to the mean of the three frames
-    size = cv2.blur(channel_mean(change * change), (AVERAGED, AVERAGED))
+    squares = channel_mean(change * change)
+    size = cv2.blur(squares, (AVERAGED, AVERAGED))
     least = last.least if last else _least(size[compared & ~mask])
     y, x = np.divmod(np.flatnonzero(mask & (size > least)), box.width)
     if len(y) < enough:
         return None
-    depth = cv2.distanceTransform(inpainted[box.slices].astype(np.uint8), cv2.DIST_L2, 3)
-    share = (1 - least / size[y, x]) * np.minimum(depth[y, x] / FADE, 1)
+    share = (1 - least / size[y, x]) * _setting_in(squares, inpainted[box.slices])[y, x]
     where = y + box.y, x + box.x
     return _Correction(where, np.clip(pixels[t][where] + share[:, None] * change[y, x], 0, 1), least)
+
+
+def _setting_in(squares: np.ndarray, inpainted: np.ndarray) -> np.ndarray:
+    """float32 (h, w): from 0 at the known pixels to 1 in the mask; slowly where these change, too: something passes.
+
+    squares  float32 (h, w): of the change
+    """
+    border = dilate(inpainted, 1, "square") & ~inpainted
+    beside = np.sqrt(push_pull(squares[..., None], border)[..., 0]) if border.any() else 0
+    depth = cv2.distanceTransform(inpainted.astype(np.uint8), cv2.DIST_L2, 3)
+    return np.asarray(np.minimum(depth / np.maximum(FADE, beside / STEEPEST), 1))
 
 
 def _trust(error: np.ndarray, step: int, box: Box) -> np.ndarray:

@@ -237,6 +237,6 @@ def test_windows_are_shorter_only_where_little_memory_is_free(gigabytes: float, 
 
 
 def test_a_crop_reaches_as_far_as_a_swinging_camera_moves_in_one_frame() -> None:
-    motion = np.full(10, 200 / HEIGHT, np.float32)
+    motion = np.full(10, 220 / HEIGHT, np.float32)
     (window,) = make_windows([(0, 10)], _in_frames((0, 10)), WIDTH, HEIGHT, FRAME_BYTES, WindowSettings(), motion)
-    assert (window.crops[0].x, window.crops[0].width) == (MASK.x - 200, MASK.width + 400)
+    assert (window.crops[0].x, window.crops[0].width) == (MASK.x - 220, MASK.width + 440)

@@ -15,7 +15,9 @@ from vidinpaint.core.window import Box
 
 MIN_SIDE = 128  # pixels
 AREA = 4.0  # pixels of a crop for each that is masked, at least
-MAX_FAST_AREA = 110_000  # pixels of a crop up to which a fast camera may enlarge it
+MAX_FAST_AREA = 200_000
+"""Pixels of a crop up to which a fast camera may enlarge it. With 110 000, flow lost sight of what moves fast: .4 dB
+less in the 20 cases of a box at 720 lines that it changed."""
 
 
 def find_crops(

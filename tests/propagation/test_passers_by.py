@@ -72,9 +72,9 @@ def test_there_is_no_region(why: str) -> None:
 
 
 def test_no_bit_of_her_stays_behind() -> None:
-    frames, _ = scene()
-    assert red(inpainted(frames, settings=["flow.layers=false"]))[20:].sum() > 200
-    assert not red(inpainted(frames))[20:].any()
+    frames, _ = scene(speed=6)
+    assert red(inpainted(frames, settings=["flow.layers=false"]))[21:].sum() > 200
+    assert not red(inpainted(frames))[21:].any()
 
 
 @pytest.mark.parametrize("pipeline", ["object_removal", "watermark_removal"])

@@ -28,16 +28,17 @@ def propagate(
     frames: slice = ALL,
     mismatch: np.ndarray | None = None,
     luma: np.ndarray | None = None,
+    lenient: bool = True,
 ) -> np.ndarray:
     """Propagate, in place, what any frame shows: first along consistent flow, then the rest along inconsistent flow.
 
     pixels float32 (T, H, W, 3), unknown bool (T, H, W): set to False where a pixel was found. Pixels found in the
     strict round are known to the lenient one. frames: those to complete; the others are only sources.
     mismatch: see `measure_mismatch`; default: not measured. luma: see `full_size_luma.py`; default: there is none.
-    Returns the strain, see `drop_strained`.
+    lenient: whether there is a second round. Default: True. Returns the strain, see `drop_strained`.
     """
     strain = np.zeros(unknown.shape, np.uint8)
-    for threshold in (STRICT, LENIENT):
+    for threshold in (STRICT, LENIENT) if lenient else (STRICT,):
         propagate_once(pixels, unknown, flow, threshold, frames, strain, mismatch, luma=luma)
     return strain
 

@@ -13,7 +13,7 @@ from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box, Window
 from vidinpaint.numerics.morphology import bounding_box
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.threads import copied, in_threads
 from vidinpaint.propagation.detail import REACH, with_detail
 from vidinpaint.video.pixels.colour import composite_into_planes, luma_of
 
@@ -35,7 +35,7 @@ class Composite(Settings):
         owned = clip.cut(window.start, window.stop)
         if not window.crops:
             return owned
-        planes = tuple(plane.copy() for plane in owned.planes)
+        planes = tuple(map(copied, owned.planes))
         result = replace(owned, planes=planes)
         for crop, canvas in zip(window.crops, finished):
             crop_mask = mask[window.owned][:, *crop.slices]

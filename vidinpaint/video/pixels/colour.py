@@ -84,7 +84,7 @@ def downscaled_rgb(clip: Clip, t: int, mask: np.ndarray, size: tuple[int, int]) 
         if plane.shape[1:] != shape:
             shape = plane.shape[1:]
             step = max(1, min(shape[0] // size[1], shape[1] // size[0]) // _SAMPLES_PER_SIDE)
-            known = _known_samples(shape, clip.format, mask)[::step, ::step]
+            known = _known_samples(shape, clip.format, mask)[::step, ::step].astype(np.float32)
             known_parts.append(cv2.resize(known, size, interpolation=cv2.INTER_AREA))
         total = cv2.resize(plane[t, ::step, ::step] * known, size, interpolation=cv2.INTER_AREA)
         codes.append(total / np.maximum(known_parts[-1], np.float32(1e-6)))
@@ -114,16 +114,16 @@ def block_rgb(clip: Clip, t: int, box: Box, block: int) -> np.ndarray:
 
 
 def _known_samples(shape: tuple[int, ...], format: PixelFormat, mask: np.ndarray) -> np.ndarray:
-    """float32 of a plane's shape: 1 where a sample holds nothing of what is under the mask bool (H, W), else 0."""
+    """bool of a plane's shape: the samples that hold nothing of what is under the mask bool (H, W)."""
     if mask.shape == shape:
-        return (~mask).astype(np.float32)
-    known = np.ones(shape, np.float32)
+        return ~mask
+    known = np.ones(shape, bool)
     box = bounding_box(mask)
     if box:
         area = _aligned(box, format, mask.shape[1], mask.shape[0])
         leaked = _block_max(_with_chroma_reach(_placed(mask[box.slices], box, area, format), format), format)
         y, x = area.y >> format.chroma_y, area.x >> format.chroma_x
-        known[y : y + leaked.shape[0], x : x + leaked.shape[1]] -= leaked
+        known[y : y + leaked.shape[0], x : x + leaked.shape[1]] = ~leaked
     return known
 
 

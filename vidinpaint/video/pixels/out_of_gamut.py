@@ -5,14 +5,14 @@ water. Inpainting sees them clipped, as most screens show them. Written back lik
 the clip is graded, or shown with another matrix, as happens to clips without colour tags.
 """
 
+import cv2
 import numpy as np
 
-from vidinpaint.numerics.channels import channel_max
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.morphology import dilate
 
 LEAKED, RING = 4, 8  # pixels from a mask: up to which chroma may be of what it hides, and that tell the excess
-MIN_EXCESS = 0.5 / 255  # in the mean of the ring; less is the ringing of a codec
+MIN_EXCESS = 0.5 / 255  # of a channel in the mean of the ring; less is the ringing of a codec
 CLIPPED = 4 / 255  # distance from the end of the range within which an inpainted colour may be a clipped one
 
 
@@ -23,17 +23,14 @@ def out_of_gamut(shown: np.ndarray, pixels: np.ndarray, mask: np.ndarray) -> np.
     pixels  float32 (h, w, 3): RGB of the result, in [0, 1] under the mask
     mask    bool (h, w), True = inpainted; the pixels beside it change, too, since they share its chroma
     """
-    if not (shown.min() < -MIN_EXCESS or shown.max() > 1 + MIN_EXCESS):
+    ring, clipped = dilate(mask, RING, "square") & ~dilate(mask, LEAKED, "square"), np.clip(shown, 0, 1)
+    if max(cv2.mean(cv2.absdiff(shown, clipped), ring.view(np.uint8))) < MIN_EXCESS:
         return None
-    ring, excess = dilate(mask, RING, "square") & ~dilate(mask, LEAKED, "square"), shown - np.clip(shown, 0, 1)
-    if not ring.any() or channel_max(np.abs(excess))[ring].mean() < MIN_EXCESS:
-        return None
-    result = pixels.copy()
+    result, excess = pixels.copy(), shown - clipped
     for end, beyond in ((0, np.minimum(excess, 0)), (1, np.maximum(excess, 0))):
-        if beyond[ring].any():
-            clipped = push_pull(_is_clipped(np.clip(shown, 0, 1), end), ring)
-            mean = push_pull(beyond, ring) / np.maximum(clipped, 1e-3)  # of those pixels alone
-            result += mean * _is_clipped(pixels, end)
+        if cv2.norm(beyond, cv2.NORM_INF, ring.view(np.uint8)):
+            share = np.maximum(push_pull(_is_clipped(clipped, end), ring), 1e-3)
+            result += push_pull(beyond, ring) / share * _is_clipped(pixels, end)  # the mean of clipped pixels alone
     return result
 
 

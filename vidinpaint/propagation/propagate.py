@@ -18,6 +18,7 @@ from vidinpaint.propagation.trace import find_candidates
 
 ALL = slice(None)
 CHUNK = 1_000_000  # mask pixels per round; each takes 200 bytes
+FEW = 0.02  # of the mask pixels; if no more are found, the same round again would find none
 STRICT, LENIENT = 1.0, 40.0  # forward-backward error (1 = consistent) at which a trace ends
 
 
@@ -35,11 +36,14 @@ def propagate(
     pixels float32 (T, H, W, 3), unknown bool (T, H, W): set to False where a pixel was found. Pixels found in the
     strict round are known to the lenient one. frames: those to complete; the others are only sources.
     mismatch: see `measure_mismatch`; default: not measured. luma: see `full_size_luma.py`; default: there is none.
-    lenient: whether there is a second round. Default: True. Returns the strain, see `drop_strained`.
+    lenient: False for a second round that is strict, too: it leads past a jerk, at which traces end. Default: True.
+    Returns the strain, see `drop_strained`.
     """
     strain = np.zeros(unknown.shape, np.uint8)
-    for threshold in (STRICT, LENIENT) if lenient else (STRICT,):
-        propagate_once(pixels, unknown, flow, threshold, frames, strain, mismatch, luma=luma)
+    wanted = np.count_nonzero(unknown[frames])
+    propagate_once(pixels, unknown, flow, STRICT, frames, strain, mismatch, luma=luma)
+    if lenient or np.count_nonzero(unknown[frames]) < (1 - FEW) * wanted:
+        propagate_once(pixels, unknown, flow, LENIENT if lenient else STRICT, frames, strain, mismatch, luma=luma)
     return strain
 
 

@@ -46,7 +46,7 @@ class Propagate:
             # the mismatch tells how far to trust each pixel, so that one round is enough
             propagate_once(pixels, unknown, flow, LENIENT, owned, mismatch=mismatch, luma=at_rest.luma)
         else:
-            # under a thick mask that stays, inconsistent flow finds nothing better than key frames do, in as much time
+            # under a thick mask that stays, inconsistent flow finds nothing better than key frames do
             lenient = bool(thin.any()) or follows_object(moving)
             strain = propagate(pixels, unknown, flow, owned, mismatch, at_rest.luma, lenient)
         source = at_rest.source[owned]

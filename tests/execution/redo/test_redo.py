@@ -217,6 +217,14 @@ def test_another_clip_is_refused(folder: Path, recipe: dict[str, Any], words: st
         vidinpaint.redo(folder / "h264.mp4", "30-40", "1,1,9,9", clip=folder / "other.mp4")
 
 
+def test_a_grey_result_in_h264_is_refused_with_a_way_out(tmp_path: Path) -> None:
+    clip, output = tmp_path / "grey.mkv", tmp_path / "out.mp4"
+    write(clip, Recipe(codec="ffv1", format="gray", size=(HEIGHT, WIDTH)))
+    vidinpaint.inpaint(clip, "1,1,9,9", output, pipeline="inpaint_each_frame", keep_work=True)
+    with pytest.raises(OutputError, match="grey H.264.*--codec hevc"):
+        vidinpaint.redo(output, "1-2", grow=1)
+
+
 def test_a_clip_with_other_pictures_is_refused(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(clips, "pictures", lambda recipe: [255 - plane for plane in pictures(recipe)])
     write(folder / "other.mp4", Recipe(pts=tuple(range(0, FRAMES * 512, 512)), size=(HEIGHT, WIDTH)))

@@ -60,10 +60,15 @@ class OldResult:
     def check_source(self, clip: str, source: Reader, pts: np.ndarray, frame: int) -> None:
         """Raise ClipError unless the frames of a clip can stand in the place of those of the result.
 
+        Raises OutputError for a grey clip in H.264: the frames beside a span would be encoded in colour.
+
         pts     int64 (T,): the time stamps of the clip
         frame   the one whose pixels are compared, too; most of them are not inpainted
         """
         encoding, found = Encoding(self.stream.codec), []
+        if source.info.format.kind == "grey" and self.stream.codec == "h264":  # FFmpeg decodes it with chroma
+            remedy = "Inpaint the whole clip again; with --codec hevc, parts can be replaced afterwards."
+            raise OutputError("a result of which a part can be replaced", f"{self.place!r}: grey H.264", remedy)
         for info, length in ((self.reader.info, len(self.stream.groups.pts)), (source.info, len(pts))):
             format, _ = encoding.pixel_format(info.format, info.width, info.height)
             found.append(f"{length} frames of {info.width} x {info.height} pixels ({format})")

@@ -223,14 +223,13 @@ def test_pixels_that_remain_take_no_colour_from_what_passes_beside_them() -> Non
     assert not pixels[doubted].any()
 
 
-@pytest.mark.parametrize("lenient", [True, False])
-def test_the_second_round_leads_past_a_jerk(lenient: bool) -> None:
+def test_the_second_round_leads_past_a_jerk() -> None:
     """A part of the picture moves by 12 pixels once, as in a sudden zoom, and then rests."""
     truth = np.repeat(texture(40, 100)[None], 5, 0)
     truth[0, :, :40] = truth[1, :, 12:52]
     flow, masks = uniform_flow(5, 40, 100, 0.0), box_masks(5, 40, 100, (20, 10, 8, 8))
     flow.forward[0, :, :40, 0], flow.backward[0, :, :40, 0] = 12, -12
     pixels, unknown = np.where(masks[..., None], np.float32(0), truth), masks.copy()
-    propagate(pixels, unknown, flow, lenient=lenient)
+    propagate(pixels, unknown, flow)
     assert not unknown[1:].any()
     assert psnr(pixels[1:], truth[1:], masks[1:]) > 40

@@ -18,7 +18,7 @@ from vidinpaint.propagation.trace import find_candidates
 
 ALL = slice(None)
 CHUNK = 1_000_000  # mask pixels per round; each takes 200 bytes
-FEW = 0.02  # of the mask pixels; if no more are found, the same round again would find none
+FEW = 0.02  # of the mask pixels; after so few along consistent flow, as before a camera at rest, no more are found
 STRICT, LENIENT = 1.0, 40.0  # forward-backward error (1 = consistent) at which a trace ends
 
 
@@ -29,22 +29,26 @@ def propagate(
     frames: slice = ALL,
     mismatch: np.ndarray | None = None,
     luma: np.ndarray | None = None,
-    lenient: bool = True,
 ) -> np.ndarray:
     """Propagate, in place, what any frame shows: first along consistent flow, then the rest along inconsistent flow.
 
     pixels float32 (T, H, W, 3), unknown bool (T, H, W): set to False where a pixel was found. Pixels found in the
     strict round are known to the lenient one. frames: those to complete; the others are only sources.
     mismatch: see `measure_mismatch`; default: not measured. luma: see `full_size_luma.py`; default: there is none.
-    lenient: False for a second round that is strict, too: it leads past a jerk, at which traces end. Default: True.
     Returns the strain, see `drop_strained`.
     """
-    strain = np.zeros(unknown.shape, np.uint8)
-    wanted = np.count_nonzero(unknown[frames])
+    strain, wanted = np.zeros(unknown.shape, np.uint8), np.count_nonzero(unknown[frames])
     propagate_once(pixels, unknown, flow, STRICT, frames, strain, mismatch, luma=luma)
-    if lenient or np.count_nonzero(unknown[frames]) < (1 - FEW) * wanted:
-        propagate_once(pixels, unknown, flow, LENIENT if lenient else STRICT, frames, strain, mismatch, luma=luma)
+    if np.count_nonzero(unknown[frames]) < (1 - FEW) * wanted or _is_inconsistent(flow, unknown):
+        propagate_once(pixels, unknown, flow, LENIENT, frames, strain, mismatch, luma=luma)
     return strain
+
+
+def _is_inconsistent(flow: FlowPair, unknown: np.ndarray) -> bool:
+    """Whether anywhere among the unknown pixels, bool (T, H, W), a strict trace ends that a lenient one may follow."""
+    sampled = unknown[:, :: flow.step, :: flow.step]
+    ways = (flow.forward_error, sampled[:-1]), (flow.backward_error, sampled[1:])
+    return any((error[where] > STRICT).any() for error, where in ways)
 
 
 def propagate_once(

@@ -10,7 +10,6 @@ from vidinpaint.core.clip import Clip
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.window import Window
-from vidinpaint.propagation.motion_choice import follows_object
 from vidinpaint.propagation.propagate import LENIENT, propagate, propagate_once
 from vidinpaint.propagation.stains import stained
 from vidinpaint.propagation.thin_parts import come_and_go, thin_parts
@@ -46,9 +45,7 @@ class Propagate:
             # the mismatch tells how far to trust each pixel, so that one round is enough
             propagate_once(pixels, unknown, flow, LENIENT, owned, mismatch=mismatch, luma=at_rest.luma)
         else:
-            # under a thick mask that stays, inconsistent flow finds nothing better than key frames do
-            lenient = bool(thin.any()) or follows_object(moving)
-            strain = propagate(pixels, unknown, flow, owned, mismatch, at_rest.luma, lenient)
+            strain = propagate(pixels, unknown, flow, owned, mismatch, at_rest.luma)
         source = at_rest.source[owned]
         source[moving[owned] & ~unknown[owned]] = Source.PROPAGATED
         more = (None if each is None else each[owned] for each in (mismatch, doubted, strain, at_rest.luma))

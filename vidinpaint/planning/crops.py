@@ -12,12 +12,13 @@ import math
 from collections.abc import Iterable
 
 from vidinpaint.core.window import Box
+from vidinpaint.flow.downscaling import LONGEST
 
 MIN_SIDE = 128  # pixels
 AREA = 4.0  # pixels of a crop for each that is masked, at least
-MAX_FAST_AREA = 200_000
-"""Pixels of a crop up to which a fast camera may enlarge it. With 110 000, flow lost sight of what moves fast: .4 dB
-less in the 20 cases of a box at 720 lines that it changed."""
+MAX_FAST_AREA, MAX_FAST_AREA_LARGE = 110_000, 200_000
+"""Pixels of a crop up to which a fast camera may enlarge it; the same in frames that are downscaled for flow. Under a
+box at 720 lines, the larger one gains .4 dB in the 20 cases that it changes; at 240 lines, two cases lost 1.6 dB."""
 
 
 def find_crops(
@@ -41,6 +42,7 @@ def find_crops(
     Edges lie on even pixels or on the edge of the frame, so that they coincide with chroma samples.
     """
     expansion = max(0.0, (math.sqrt(AREA * filled) - 1) / 2)
+    fast_area = MAX_FAST_AREA if max(width, height) <= LONGEST else MAX_FAST_AREA_LARGE
     crops: list[Box] = []
     done: set[Box] = set()
     previous: tuple[Box, ...] | None = None
@@ -51,15 +53,15 @@ def find_crops(
         for box in boxes:
             if box not in done:
                 done.add(box)
-                least = max(margin, min(reach, _max_reach(box)))
+                least = max(margin, min(reach, _max_reach(box, fast_area)))
                 limits = picture if picture and picture.intersection(box) == box else Box(0, 0, width, height)
                 crops = _with(crops, _crop_of(box, limits, least, expansion))
     return tuple(sorted(_joined_where_cheap(crops)))
 
 
-def _max_reach(box: Box) -> int:
-    """The margin m with which a box has MAX_FAST_AREA pixels, or six times its own: (w + 2 m) (h + 2 m) = area."""
-    area = max(MAX_FAST_AREA, 6 * box.area)
+def _max_reach(box: Box, area: int) -> int:
+    """The margin m with which a box has so many pixels, or six times its own: (w + 2 m) (h + 2 m) = area."""
+    area = max(area, 6 * box.area)
     sides = box.width + box.height
     return int((math.sqrt(sides**2 - 4 * (box.area - area)) - sides) / 4)
 

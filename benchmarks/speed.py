@@ -5,7 +5,8 @@
 Both run as separate processes, in turn; ratios are medians. The plain transcode is libx264 medium, crf 16, without
 audio. The moving clip is a camera that moves over an enlarged frame of a real clip, with grain. In both clips a box of
 2 % of the frame is inpainted; an imposed half-transparent mark is removed, given a rough box; and imposed subtitles are
-found and removed. Writes benchmarks/results/speed.json.
+found and removed. The box is also inpainted in other real clips, whose cost varies much more. Writes
+benchmarks/results/speed.json.
 """
 
 import argparse
@@ -15,13 +16,14 @@ import subprocess
 import sys
 import tempfile
 import time
+from collections.abc import Iterator
 from fractions import Fraction
 from pathlib import Path
 
 import av
 import cv2
 import numpy as np
-from cases import load_clip, shared_folder
+from cases import clip_paths, load_clip, shared_folder
 from imposed_marks import Imposed, logo, write_clip
 from imposed_subtitles import LOOKS, Cue, cues
 
@@ -29,6 +31,11 @@ RESULTS = Path(__file__).parent / "results"
 WIDTH, HEIGHT, RATE = 1280, 720, Fraction(25)
 FRAMES = 120  # of every clip
 LOGO = "1040,40,190,97"  # 2 % of the frame
+REAL = {
+    "static": ("cups", "street_static", "tennis_atp", "ui_screen"),
+    "moving": ("cartoon_chase", "coast_drone", "drift_straight", "kitten_text", "reef", "running_car", "soapbox"),
+}
+"""Further development clips by their camera; they are scaled to the frame, and many are shorter than `FRAMES`."""
 
 
 def transcode(source: str, target: str) -> None:
@@ -81,6 +88,18 @@ def tasks(clip: Path, folder: Path) -> dict[str, tuple[Path, list[str]]]:
     }
 
 
+def all_tasks(clips: dict[str, Path], folder: Path) -> Iterator[tuple[str, str, Path, list[str]]]:
+    """The camera, what is removed, the clip and the options."""
+    moving = folder / "moving.mp4"
+    moving_clip(clips["cups"], moving)
+    for camera, clip in (("static", clips["coffee"]), ("moving", moving)):
+        yield from ((camera, what, *task) for what, task in tasks(clip, folder).items())
+    for camera, names in REAL.items():
+        for name in names:
+            write_clip(folder / "real.mp4", iter(load_clip(clips[name], FRAMES, WIDTH, HEIGHT)), RATE, 18)
+            yield camera, f"box in {name}", folder / "real.mp4", ["--mask", LOGO]
+
+
 def with_subtitles(frame: np.ndarray, number: int, lines: list[Cue]) -> np.ndarray:
     """A frame uint8 (H, W, 3) with the subtitles that it shows."""
     for line in lines:
@@ -113,23 +132,16 @@ def main() -> None:
     if options.transcode:
         transcode(*options.transcode)
         return
-    clips = shared_folder(options.shared) / "data" / "clips"
+    clips = clip_paths(shared_folder(options.shared))
     results = {}
     seconds([sys.executable, "-m", "vidinpaint", "warm-up"])
     print("| camera | what is removed | plain transcode | vidinpaint | ratio |\n|---|---|---|---|---|")
     with tempfile.TemporaryDirectory() as name:
-        folder = Path(name)
-        moving = folder / "moving.mp4"
-        moving_clip(clips / "cups.mp4", moving)
-        for camera, clip in (("static", clips / "coffee.mp4"), ("moving", moving)):
-            for what, (marked, how) in tasks(clip, folder).items():
-                found = results[f"{camera} camera, {what}"] = compare(
-                    marked, how, options.rounds, str(folder / "out.mp4")
-                )
-                print(
-                    f"| {camera} | {what} | {found['plain']} s | {found['vidinpaint']} s | {found['ratio']} |",
-                    flush=True,
-                )
+        for camera, what, clip, how in all_tasks(clips, Path(name)):
+            found = results[f"{camera} camera, {what}"] = compare(clip, how, options.rounds, f"{name}/out.mp4")
+            print(
+                f"| {camera} | {what} | {found['plain']} s | {found['vidinpaint']} s | {found['ratio']} |", flush=True
+            )
     RESULTS.mkdir(exist_ok=True)
     (RESULTS / "speed.json").write_text(json.dumps(results, indent=2) + "\n")
 

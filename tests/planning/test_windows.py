@@ -10,6 +10,7 @@ import pytest
 
 from vidinpaint.core.errors import MaskCoverageError, SettingError
 from vidinpaint.core.window import Box, Window
+from vidinpaint.planning.crops import find_crops
 from vidinpaint.planning.windows import WindowSettings, affordable_memory, make_windows, window_memory
 
 WIDTH, HEIGHT = 640, 360
@@ -237,6 +238,12 @@ def test_windows_are_shorter_only_where_little_memory_is_free(gigabytes: float, 
 
 
 def test_a_crop_reaches_as_far_as_a_swinging_camera_moves_in_one_frame() -> None:
-    motion = np.full(10, 220 / HEIGHT, np.float32)
+    motion = np.full(10, 200 / HEIGHT, np.float32)
     (window,) = make_windows([(0, 10)], _in_frames((0, 10)), WIDTH, HEIGHT, FRAME_BYTES, WindowSettings(), motion)
-    assert (window.crops[0].x, window.crops[0].width) == (MASK.x - 220, MASK.width + 440)
+    assert (window.crops[0].x, window.crops[0].width) == (MASK.x - 200, MASK.width + 400)
+
+
+@pytest.mark.parametrize(("width", "area"), [(960, 110_000), (1280, 200_000)])
+def test_a_fast_camera_gets_a_larger_crop_where_flow_is_downscaled(width: int, area: int) -> None:
+    (crop,) = find_crops([(Box(400, 300, 100, 60),)], width, 720, 64, reach=600)
+    assert crop.area == pytest.approx(area, rel=0.02)

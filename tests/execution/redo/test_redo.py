@@ -221,7 +221,7 @@ def test_a_grey_result_in_h264_is_refused_with_a_way_out(tmp_path: Path) -> None
     clip, output = tmp_path / "grey.mkv", tmp_path / "out.mp4"
     write(clip, Recipe(codec="ffv1", format="gray", size=(HEIGHT, WIDTH)))
     vidinpaint.inpaint(clip, "1,1,9,9", output, pipeline="inpaint_each_frame", keep_work=True)
-    with pytest.raises(OutputError, match="grey H.264.*--codec hevc"):
+    with pytest.raises(OutputError, match=r"grey H\.264.*--codec hevc"):
         vidinpaint.redo(output, "1-2", grow=1)
 
 

@@ -4,6 +4,7 @@ The background is complete by then, and only what moves in the disturbed region 
 cannot stay behind.
 """
 
+import cv2
 import numpy as np
 
 from vidinpaint.core.clip import ReadPixels
@@ -19,6 +20,7 @@ from vidinpaint.propagation.propagate import LENIENT, STRICT, propagate_once
 
 CONTEXT = 12  # frames before the first and after the last disturbed one that are sources
 MIN_MOTION, AROUND = 1.0, 4  # pixels per frame over the ground, and pixels around what moves so
+AVERAGED = (7, 7)  # pixels, so that texture is no thing where the background beside a mask is only continued
 DIFFERENT, BESIDE = 20 / 255, 16  # of a thing from the background, and pixels into the mask that it may reach at rest
 
 
@@ -46,7 +48,7 @@ def show_passers_by(
         if owned.start <= t < owned.stop:
             background = completed[t - owned.start]
             pixels[number], hidden[number] = pixels_where(masks[t], background, pixels[number]), False
-            seen = channel_max(np.abs(pixels[number] - background)) > DIFFERENT
+            seen = channel_max(np.abs(cv2.blur(pixels[number] - background, AVERAGED))) > DIFFERENT
             moving = repeated(_moves(own_flow, flow, t), flow.step, *masks.shape[1:])
             wanted[number] = masks[t] & region[t] & (dilate(moving, AROUND) | dilate(seen, BESIDE))
 

@@ -34,7 +34,7 @@ def find_crops(
 
     masks    for each frame the boxes of its masks, inside a frame of width x height pixels
     margin   smallest distance in pixels from a mask to the edge of its crop
-    reach    larger distance in pixels that a fast camera needs, used up to crops of MAX_FAST_AREA. Default: 0
+    reach    larger distance in pixels that a fast camera needs, as far as MAX_FAST_AREA(_LARGE) allows. Default: 0
     filled   share of the boxes that is masked, 0 to 1. Default: all of it
     picture  the part of the frame between black bars, with even edges: the crops of masks in it end there. Default:
              None, there are none

@@ -18,7 +18,7 @@ from vidinpaint.propagation.trace import find_candidates
 
 ALL = slice(None)
 CHUNK = 1_000_000  # mask pixels per round; each takes 200 bytes
-FEW = 0.02  # of the mask pixels; after so few along consistent flow, as before a camera at rest, no more are found
+FEW = 0.02  # of the mask pixels; if the first round finds fewer and the flow is consistent, there is no second
 STRICT, LENIENT = 1.0, 40.0  # forward-backward error (1 = consistent) at which a trace ends
 
 
@@ -35,6 +35,7 @@ def propagate(
     pixels float32 (T, H, W, 3), unknown bool (T, H, W): set to False where a pixel was found. Pixels found in the
     strict round are known to the lenient one. frames: those to complete; the others are only sources.
     mismatch: see `measure_mismatch`; default: not measured. luma: see `full_size_luma.py`; default: there is none.
+    The second round is left out where it would find next to nothing, as before a camera at rest; see `FEW`.
     Returns the strain, see `drop_strained`.
     """
     strain, wanted = np.zeros(unknown.shape, np.uint8), np.count_nonzero(unknown[frames])

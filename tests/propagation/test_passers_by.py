@@ -30,6 +30,10 @@ def plane(camera: float) -> np.ndarray:
     return np.broadcast_to(np.float32([-camera, 0]), (T - 1, H, W, 2))
 
 
+def flow_of(walker: np.ndarray, speed: float = 8) -> np.ndarray:
+    return walker[:-1, ..., None] * np.float32([speed, 0])
+
+
 def red(frames: np.ndarray) -> np.ndarray:
     return np.asarray(frames[..., 0] > frames[..., 1])
 
@@ -52,7 +56,7 @@ def test_she_is_transient_and_the_ground_is_not(camera: float) -> None:
 
 def test_the_region_holds_what_is_hidden_of_her_and_ends_when_she_has_gone() -> None:
     frames, walker = scene()
-    region = disturbed_region(frames, MASKS, plane(0))
+    region = disturbed_region(frames, MASKS, plane(0), flow_of(walker))
     assert region is not None
     assert region[walker & MASKS].all()
     assert not region[16:].any()
@@ -68,7 +72,25 @@ def test_there_is_no_region(why: str) -> None:
         masks = np.stack([np.roll(mask, -3 * t, 1) for t, mask in enumerate(MASKS)])
     if why == "all around it is restless":
         frames[:, :, 120:] = np.where(walker[..., None], frames, spray(T, H, W))[:, :, 120:]
-    assert disturbed_region(frames[:count], masks[:count], plane(0)[: count - 1]) is None
+    assert disturbed_region(frames[:count], masks[:count], plane(0)[: count - 1], flow_of(walker[:count])) is None
+
+
+def test_there_is_no_region_if_the_ground_moves_off_its_plane() -> None:
+    frames, walker = scene()
+    flow = flow_of(walker)
+    flow[:, :, 120:, 1] = 1
+    assert disturbed_region(frames, MASKS, plane(0), flow) is None
+
+
+def test_no_part_stays_of_a_thing_that_rests_in_most_frames_and_is_then_lifted() -> None:
+    frames, thing = np.full((T, H, W, 3), np.float32([0.5, 0.8, 0.6])), texture(60 + 4 * T, 20, seed=1)
+    for t in range(T):
+        lifted = 8 * max(0, t - 26)
+        shown = max(0, 60 - lifted)
+        frames[t, :shown, 95:115] = (0.6 + 0.4 * thing[lifted : lifted + shown]) * np.float32([1, 0.2, 0.2])
+    result = red(inpainted(frames, box_masks(T, H, W, (80, 44, 50, 30))))
+    assert result[10, 44:].sum() > 50
+    assert not result[38:].any()
 
 
 def test_no_bit_of_her_stays_behind() -> None:

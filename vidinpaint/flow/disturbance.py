@@ -9,7 +9,7 @@ import numpy as np
 
 from vidinpaint.flow.ground_places import aligned, ground_places
 from vidinpaint.flow.transients import transients
-from vidinpaint.numerics.channels import channel_max
+from vidinpaint.numerics.channels import channel_max, lengths
 from vidinpaint.numerics.morphology import areas, dilate, distance_outside
 from vidinpaint.numerics.threads import in_threads
 
@@ -25,14 +25,21 @@ RING, LATER, CHANGED = (3, 16), 4, 10 / 255  # pixels from a mask, and by how mu
 MAX_RESTLESS = 0.08
 """Share of the undisturbed ring that changes. Beyond it the mask lies on something that moves all the time, and there
 is no calm background to keep: of 25 such cases, 19 had a larger feature distance in two layers."""
+BESIDE, OFF_PLANE, MAX_OFF_PLANE = 24, 0.5, 0.125
+"""Pixels from a mask; pixels per frame; and the share of the undisturbed ones that may move so far off the plane.
+Beyond it, what was taken for the ground moves itself: ten such cases, which did not choose this, lost 2.8 dB."""
+MIN_SPEED, EDGE = 1.5, 8
+"""Pixels per frame of the things so near a mask, in the median. One flow follows slower ones; and a thing that mostly
+rests would be taken for the background, and stay under the mask when it has gone."""
 
 
-def disturbed_region(frames: np.ndarray, masks: np.ndarray, plane: np.ndarray) -> np.ndarray | None:
+def disturbed_region(frames: np.ndarray, masks: np.ndarray, plane: np.ndarray, flow: np.ndarray) -> np.ndarray | None:
     """bool (T, H, W), under the masks and beside them; None if these move on, or are disturbed never or all the time.
 
     frames  float32 (T, H, W, 3) RGB in [0, 1], of one exposure
     masks   bool (T, H, W), True = inpaint
     plane   float32 (T - 1, H, W, 2): the motion of the background's plane to the next frame, in pixels
+    flow    the same as estimated
     """
     places = ground_places(plane)
     if not _stay(masks, places):
@@ -43,7 +50,9 @@ def disturbed_region(frames: np.ndarray, masks: np.ndarray, plane: np.ndarray) -
     region &= dilate(np.logical_or.reduce(masks), NEAR)
     shares = disturbed_shares(region, masks)[masks.any((1, 2))]
     is_passed = shares.max() >= LEAST and shares.mean() <= MOST
-    return region if is_passed and _is_calm(frames, masks, region, places) else None
+    if not (is_passed and _is_calm(frames, masks, region, places)):
+        return None
+    return region if _only_things_move(flow, plane, masks, things, region) else None
 
 
 def disturbed_shares(region: np.ndarray, masks: np.ndarray) -> np.ndarray:
@@ -75,6 +84,20 @@ def _is_calm(frames: np.ndarray, masks: np.ndarray, region: np.ndarray, places: 
     rings = in_threads(changes, range(0, len(masks) - LATER, 2))
     shares = [ring.mean() for ring in rings if len(ring) > MIN_AREA]
     return bool(shares and np.median(shares) <= MAX_RESTLESS)
+
+
+def _only_things_move(
+    flow: np.ndarray, plane: np.ndarray, masks: np.ndarray, things: np.ndarray, region: np.ndarray
+) -> bool:
+    """Whether the things at the masks move clearly over the plane, and hardly any ground outside the region."""
+
+    def speeds(t: int) -> tuple[np.ndarray, np.ndarray]:
+        speed, ground = lengths(flow[t] - plane[t]), ~masks[t] & ~region[t]
+        return speed[dilate(masks[t], EDGE) & things[t]], speed[dilate(masks[t], BESIDE) & ground]
+
+    of_things, of_ground = map(np.concatenate, zip(*in_threads(speeds, range(len(flow)))))
+    do_pass = 2 * np.count_nonzero(of_things >= MIN_SPEED) > len(of_things)
+    return do_pass and np.count_nonzero(of_ground > OFF_PLANE) <= MAX_OFF_PLANE * len(of_ground)
 
 
 def _any_near(masks: np.ndarray, t: int, frames: int) -> np.ndarray:

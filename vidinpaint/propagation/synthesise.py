@@ -1,6 +1,6 @@
 """Pixels that no frame shows: synthesised on a few key frames, and propagated from there to all others.
 
-The frame with the most unknown pixels is inpainted by an image method. Its pixels are then known and are propagated
+A key frame (`key_frames.py`) is inpainted by an image method. Its pixels are then known and are propagated
 along the flow like any others, so that what was synthesised once is the same in every frame.
 """
 
@@ -10,20 +10,15 @@ import numpy as np
 
 from vidinpaint.core.errors import MaskCoverageError
 from vidinpaint.core.flow_pair import FlowPair
-from vidinpaint.flow.strain import mean_strain
 from vidinpaint.numerics.laplace import interpolate_in_place
 from vidinpaint.numerics.morphology import areas
 from vidinpaint.numerics.threads import in_threads
+from vidinpaint.propagation.key_frames import key_frames
 from vidinpaint.propagation.mismatch import set_matching
 from vidinpaint.propagation.propagate import LENIENT, propagate_once
 
 InpaintImage = Callable[[np.ndarray, np.ndarray], np.ndarray]
 InpaintFrame = Callable[[int, np.ndarray, np.ndarray], np.ndarray]
-
-KEY_FRAMES = 6  # at most, before the remaining pixels are inpainted frame by frame
-MIN_YIELD = 0.15  # of all unknown pixels; after a key frame that fills fewer, the rest lies where flow leads nowhere
-RESTLESS = 0.1  # mean strain at which the unknown pixels of a frame count half: they would not get far
-MIN_PIXELS, MIN_SHARE = 30, 0.05  # unknown pixels of a key frame: at least so many, and this share of the first one's
 
 
 def synthesise_remaining(
@@ -37,6 +32,7 @@ def synthesise_remaining(
     preference: np.ndarray | float = 1.0,
     strain: np.ndarray | None = None,
     luma: np.ndarray | None = None,
+    spacing: int = 0,
 ) -> np.ndarray:
     """Inpaint all unknown pixels, in place; returns int16 (T, H, W): the key frame a pixel came from, -1 for none.
 
@@ -45,26 +41,20 @@ def synthesise_remaining(
     inpaint_remainder  (image, mask) -> image, for pixels that remain at the end. Default: smooth interpolation
     mismatch           as in `measure_mismatch`, 0 on key frames. Default: not measured
     doubted, strain    see `propagate_once`
-    preference         float (T,): weights of the frames when key frames are selected. Default: all the same
     luma               see `full_size_luma.py`; `inpaint` fills that of key frames. Default: there is none
+    The other parameters are those of `key_frames`. Of several in one round, a pixel counts as from the nearest.
     """
     origin = np.full(unknown.shape, -1, np.int16)
-    enough = max(MIN_PIXELS, MIN_SHARE * int(areas(unknown).max()))
-    for _ in range(KEY_FRAMES):
-        remaining = areas(unknown)
-        remaining[(remaining < enough) | unknown.all((1, 2))] = 0  # an image method needs known pixels
-        key = _key_frame(remaining * preference / (1 + mean_strain(flow, unknown) / RESTLESS))
-        if not remaining[key]:
-            break
+    for keys in key_frames(unknown, flow, preference, spacing):
         before = unknown.copy()
-        pixels[key] = inpaint(key, pixels[key], unknown[key])
-        if mismatch is not None:
-            set_matching(mismatch[key], unknown[key])
-        unknown[key] = False
+        for key in keys:
+            pixels[key] = inpaint(key, pixels[key], unknown[key])
+            if mismatch is not None:
+                set_matching(mismatch[key], unknown[key])
+            unknown[key] = False
         propagate_once(pixels, unknown, flow, LENIENT, strain=strain, mismatch=mismatch, doubted=doubted, luma=luma)
-        origin[before & ~unknown] = key
-        if np.count_nonzero(unknown) > (1 - MIN_YIELD) * np.count_nonzero(before):
-            break
+        for t, filled in enumerate(before & ~unknown):
+            origin[t][filled] = keys[np.abs(np.array(keys) - t).argmin()]
     fully_masked = unknown.all((1, 2))
     unknown[fully_masked] = False
     if inpaint_remainder:
@@ -89,9 +79,3 @@ def _interpolate(picture: np.ndarray, unknown: np.ndarray, doubted: np.ndarray) 
     smooth, unused = picture.copy(), unknown | doubted
     interpolate_in_place(smooth[None], (unknown if unused.all() else unused)[None])
     picture[unknown] = smooth[unknown]
-
-
-def _key_frame(remaining: np.ndarray) -> int:
-    """The frame with the most unknown pixels; among equals the one nearest to the middle."""
-    from_middle = np.abs(np.arange(len(remaining)) - (len(remaining) - 1) / 2)
-    return int(np.argmax(remaining - 1e-3 * from_middle))

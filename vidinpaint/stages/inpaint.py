@@ -58,6 +58,10 @@ class Inpaint(UsesInpainters):
     moving_textures: bool = setting(
         True, f"Whether {MOVING_PATCHES} takes over from {PATCHES} where spray or restless water surround the mask."
     )
+    spacing: int = setting(
+        5, "Least distance of further key frames where flow leads nowhere; 0: none, a smooth fill, which is faster.",
+        low=0, unit="frames",
+    )  # fmt: skip
     remainder_method: str = setting(SMOOTH, "Inpainter for the few pixels that remain, frame by frame.")
     name: ClassVar[str] = "inpaint"
     phase: ClassVar[Phase] = "compute"
@@ -104,7 +108,7 @@ class Inpaint(UsesInpainters):
         own_flow = flow.cut(window.owned)
         origin = synthesise_remaining(
             pixels, unknown, own_flow, key_frames, remainder, mismatch, propagated.doubted,
-            key_frames.preference() * _calm(propagated, own_flow), propagated.strain, propagated.luma,
+            key_frames.preference() * _calm(propagated, own_flow), propagated.strain, propagated.luma, self.spacing,
         )  # fmt: skip
         source = propagated.source_with(Source.SYNTHESISED, propagated.unfilled)
         for key, key_source in key_frames.sources.items():

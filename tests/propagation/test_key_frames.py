@@ -1,0 +1,50 @@
+"""Where flow leads only to the next frames, further key frames are synthesised, so that no smooth patch remains."""
+
+import numpy as np
+import pytest
+
+from tests.propagation.test_propagate import uniform_flow
+from tests.scenes import box_masks, texture
+from vidinpaint.core.flow_pair import NOT_FOLLOWED
+from vidinpaint.propagation.synthesise import synthesise_remaining
+
+T, H, W = 40, 48, 64
+WALL = texture(H, W)
+
+
+def completed(box: tuple[int, int, int, int], reach: int, spacing: int) -> tuple[list[int], np.ndarray, np.ndarray]:
+    """The key frames; which frames show the wall; and the origins. Flow breaks off after every `reach` frames."""
+    unknown, flow, keys = box_masks(T, H, W, box), uniform_flow(T, H, W, 0.0), []
+    flow.forward_error[reach - 1 :: reach] = flow.backward_error[reach - 1 :: reach] = NOT_FOLLOWED
+    pixels = np.where(unknown[..., None], np.float32(0), WALL)
+
+    def inpaint(t: int, image: np.ndarray, mask: np.ndarray) -> np.ndarray:
+        keys.append(t)
+        return WALL
+
+    origin = synthesise_remaining(pixels, unknown, flow, inpaint, spacing=spacing)
+    return keys, np.abs(pixels - WALL).max((1, 2, 3)) < 0.02, origin[:, box[1], box[0]]
+
+
+def test_without_further_key_frames_most_frames_are_smooth() -> None:
+    keys, sharp, _ = completed((20, 10, 24, 24), reach=5, spacing=0)
+    assert (len(keys), sharp.sum()) == (1, 5)
+
+
+@pytest.mark.parametrize("spacing", [3, 5])
+def test_with_them_all_show_the_wall(spacing: int) -> None:
+    keys, sharp, origin = completed((20, 10, 24, 24), reach=5, spacing=spacing)
+    assert sharp.all()
+    assert np.diff(sorted(keys[1:])).min() >= spacing
+    assert np.array_equal(origin[keys], keys)
+    assert np.abs(origin - np.arange(T)).max() < 5
+
+
+def test_there_are_none_where_one_key_frame_reaches_all() -> None:
+    keys, sharp, _ = completed((20, 10, 24, 24), reach=T, spacing=5)
+    assert len(keys) == 1
+    assert sharp.all()
+
+
+def test_there_are_none_for_a_stroke_which_a_smooth_fill_hides() -> None:
+    assert len(completed((5, 10, 50, 6), reach=5, spacing=5)[0]) == 1

@@ -97,7 +97,7 @@ def _only_things_move(
 
     of_things, of_ground = map(np.concatenate, zip(*in_threads(speeds, range(len(flow)))))
     do_pass = 2 * np.count_nonzero(of_things >= MIN_SPEED) > len(of_things)
-    return do_pass and np.count_nonzero(of_ground > OFF_PLANE) <= MAX_OFF_PLANE * len(of_ground)
+    return bool(do_pass and np.count_nonzero(of_ground > OFF_PLANE) <= MAX_OFF_PLANE * len(of_ground))
 
 
 def _any_near(masks: np.ndarray, t: int, frames: int) -> np.ndarray:

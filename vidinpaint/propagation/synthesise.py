@@ -53,8 +53,8 @@ def synthesise_remaining(
                 set_matching(mismatch[key], unknown[key])
             unknown[key] = False
         propagate_once(pixels, unknown, flow, LENIENT, strain=strain, mismatch=mismatch, doubted=doubted, luma=luma)
-        for t, filled in enumerate(before & ~unknown):
-            origin[t][filled] = keys[np.abs(np.array(keys) - t).argmin()]
+        nearest = np.array(keys, np.int16)[np.abs(np.subtract.outer(range(len(origin)), keys)).argmin(1)]
+        np.copyto(origin, nearest[:, None, None], where=before & ~unknown)
     fully_masked = unknown.all((1, 2))
     unknown[fully_masked] = False
     if inpaint_remainder:

@@ -2,8 +2,9 @@
 
     python benchmarks/ablation.py [--shared ../shared] [--clips tennis,reef]
 
-Every step is measured with the kind of mask that it is for: one that moves, a blob or a logo that stay, or that of a
-real object over the clip (`objects.py`). For every case: PSNR in dB and deep feature distance over what was covered.
+Every step is measured with the kind of mask that it is for: one that moves, a blob, a logo or a box that stay, or
+that of a real object over the clip (`objects.py`). For every case: PSNR in dB and deep feature distance over what was
+covered.
 Writes benchmarks/results/ablation.json after every case and prints a Markdown table of what each step gains.
 """
 
@@ -81,6 +82,10 @@ STEPS: dict[str, dict[str, Step]] = {
         ),
         "grain": Step(("finish.grain=0",)),
     },
+    "box": {
+        "background and passers-by as two layers": Step(("flow.layers=false",)),
+        "further key frames where flow leads nowhere": Step(("inpaint.spacing=0",)),
+    },
     "object": {
         "widening tight masks, and all that depends on their outline": Step(("mask_fit.on=false",)),
         "shadows": Step(("shadows.when=never",)),
@@ -89,7 +94,6 @@ STEPS: dict[str, dict[str, Step]] = {
         ),
         "meeting the surroundings": Step(function="vidinpaint.stages.replaced_surroundings.meet_surroundings"),
         "own motion of what is partly hidden": Step(function="vidinpaint.flow.estimate.keep_partly_hidden"),
-        "background and passers-by as two layers": Step(("flow.layers=false",)),
         "things behind the object": Step(
             function="vidinpaint.stages.things_behind.show_things_behind",
             instead=lambda *given: np.zeros(given[3].shape[:3], bool),

@@ -79,6 +79,13 @@ def logo(frames: int) -> np.ndarray:
     return masks
 
 
+def box(frames: int) -> np.ndarray:
+    """A rectangle a little below the middle, where it hides a part of whatever is filmed, 3.8 %."""
+    masks = np.zeros((frames, HEIGHT, WIDTH), bool)
+    masks[:, 148:192, 171:261] = True
+    return masks
+
+
 def blob(frames: int) -> np.ndarray:
     """One ellipse in the middle, 10 %."""
     y, x = np.mgrid[:HEIGHT, :WIDTH]
@@ -89,7 +96,7 @@ def blob(frames: int) -> np.ndarray:
 def masks_of(kind: str, clips: Path, frames: int) -> np.ndarray:
     if kind == "moving":
         return moving_shape(clips, frames)
-    return {"static": static_squares, "logo": logo, "blob": blob}[kind](frames)
+    return {"static": static_squares, "logo": logo, "box": box, "blob": blob}[kind](frames)
 
 
 def scaled_masks(masks: np.ndarray, width: int, height: int) -> np.ndarray:

@@ -33,13 +33,16 @@ MIN_SPEED, EDGE = 1.5, 8
 rests would be taken for the background, and stay under the mask when it has gone."""
 
 
-def disturbed_region(frames: np.ndarray, masks: np.ndarray, plane: np.ndarray, flow: np.ndarray) -> np.ndarray | None:
+def disturbed_region(
+    frames: np.ndarray, masks: np.ndarray, plane: np.ndarray, flow: np.ndarray | None = None
+) -> np.ndarray | None:
     """bool (T, H, W), under the masks and beside them; None if these move on, or are disturbed never or all the time.
 
     frames  float32 (T, H, W, 3) RGB in [0, 1], of one exposure
     masks   bool (T, H, W), True = inpaint
     plane   float32 (T - 1, H, W, 2): the motion of the background's plane to the next frame, in pixels
-    flow    the same as estimated
+    flow    the same as estimated, which must confirm that only the things move. Default: None, it is not asked;
+            beside an object, its shadow and its soft edge move, too
     """
     places = ground_places(plane)
     if not _stay(masks, places):
@@ -52,7 +55,7 @@ def disturbed_region(frames: np.ndarray, masks: np.ndarray, plane: np.ndarray, f
     is_passed = shares.max() >= LEAST and shares.mean() <= MOST
     if not (is_passed and _is_calm(frames, masks, region, places)):
         return None
-    return region if _only_things_move(flow, plane, masks, things, region) else None
+    return region if flow is None or _only_things_move(flow, plane, masks, things, region) else None
 
 
 def disturbed_shares(region: np.ndarray, masks: np.ndarray) -> np.ndarray:

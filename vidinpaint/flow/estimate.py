@@ -75,9 +75,10 @@ def first_flow(
         return _without_choice(_flow_pair(forward, backward, still))
     alone, reaching = None, np.inf
     background = _planes(around, masks) if follows or layers else []
-    region = disturbed_region(frames, masks, background[0], forward) if layers and method.completes else None
-    if region is not None:
-        return _without_choice(_in_layers(around, background, masks, region, follows))
+    if layers and method.completes:
+        region = disturbed_region(frames, masks, background[0], None if outlined else forward)
+        if region is not None:
+            return _without_choice(_in_layers(around, background, masks, region, follows))
     if follows:
         reaching = reaching_out(forward, background[0], masks[:-1] & ~still[:, None, None], outlined)
         if reaching < (MOST_REACHING if outlined else MOST_REACHING_LOOSE):

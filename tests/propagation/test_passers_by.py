@@ -1,5 +1,7 @@
 """Somebody passes a mask that stays: no bit of her is left under it, and she is not cut off while she passes."""
 
+from dataclasses import replace
+from functools import partial
 from typing import Any
 
 import numpy as np
@@ -7,10 +9,14 @@ import pytest
 
 import vidinpaint
 from tests.scenes import box_masks, pan, spray, texture
+from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.flow.disturbance import disturbed_region
 from vidinpaint.flow.ground_places import ground_places
 from vidinpaint.flow.transients import transients
+from vidinpaint.inpainters.interface import inpaint_array
+from vidinpaint.inpainters.pde.coherence import Coherence
 from vidinpaint.numerics.morphology import dilate
+from vidinpaint.propagation.passers_by import show_passers_by
 
 T, H, W = 44, 120, 200
 MASKS = box_masks(T, H, W, (90, 34, 30, 56))
@@ -110,3 +116,13 @@ def test_windows_with_context_show_her_too() -> None:
     shown = red(inpainted(frames, settings=["plan.length=22", "plan.context=12"]))
     assert shown[walker & MASKS].mean() > 0.6
     assert not shown[:10].any()
+
+
+def test_the_ground_does_not_shine_through_a_part_of_her_that_no_frame_shows() -> None:
+    ground = np.repeat(0.5 + 0.5 * texture(H, W)[None], 3, 0)
+    frames, masks, rest = ground.copy(), box_masks(3, H, W, (90, 50, 20, 20)), FlowPair.zero(3, H, W)
+    frames[:, :, 70:130] = 0.2
+    flow, along_lines = replace(rest, with_passing=rest), partial(inpaint_array, Coherence())
+    region = dilate(masks, 8)
+    show_passers_by(lambda t, box: frames[t][box.slices], masks, region, flow, ground, slice(0, 3), along_lines)
+    assert np.abs(ground[masks] - 0.2).max() < 0.01

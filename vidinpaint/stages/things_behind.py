@@ -1,6 +1,7 @@
 """ShowThingsBehind: what passes by behind a removed object is shown whole."""
 
 from dataclasses import dataclass
+from functools import partial
 from typing import ClassVar
 
 import numpy as np
@@ -10,6 +11,8 @@ from vidinpaint.core.clip import ReadPixels
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.window import Window
+from vidinpaint.inpainters.interface import inpaint_array
+from vidinpaint.inpainters.pde.coherence import Coherence
 from vidinpaint.propagation.passers_by import show_passers_by
 from vidinpaint.propagation.things_behind import show_things_behind
 
@@ -32,7 +35,8 @@ class ShowThingsBehind:
         if passing is None or not passing.any():
             return seamless
         if flow.with_passing:
-            show_passers_by(original, crop_mask, passing, flow, seamless.pixels, window.owned)
+            along_lines = partial(inpaint_array, Coherence())
+            show_passers_by(original, crop_mask, passing, flow, seamless.pixels, window.owned, along_lines)
             return Canvas(seamless.pixels, seamless.source, doubted=passing[window.owned], luma=seamless.luma)
         shown = show_things_behind(original, crop_mask, flow, seamless.pixels, window.owned)
         source = seamless.source_with(Source.PROPAGATED, shown)

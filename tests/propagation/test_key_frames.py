@@ -6,6 +6,7 @@ import pytest
 from tests.propagation.test_propagate import uniform_flow
 from tests.scenes import box_masks, texture
 from vidinpaint.core.flow_pair import NOT_FOLLOWED
+from vidinpaint.propagation.key_frames import key_frames
 from vidinpaint.propagation.synthesise import synthesise_remaining
 
 T, H, W = 40, 48, 64
@@ -48,3 +49,8 @@ def test_there_are_none_where_one_key_frame_reaches_all() -> None:
 
 def test_there_are_none_for_a_stroke_which_a_smooth_fill_hides() -> None:
     assert len(completed((5, 10, 50, 6), reach=5, spacing=5)[0]) == 1
+
+
+def test_there_is_one_even_if_no_frame_is_preferred_at_all() -> None:
+    rounds = key_frames(box_masks(5, H, W, (20, 10, 24, 24)), uniform_flow(5, H, W, 0.0), np.zeros(5))
+    assert next(rounds) == [2]

@@ -17,6 +17,7 @@ SINGLE_ROUNDS = 3  # at most; 6 took longer, and were no better
 MIN_YIELD = 0.3  # of all unknown pixels; after a key frame that fills fewer, the rest lies where flow leads nowhere
 RESTLESS = 0.1  # mean strain at which the unknown pixels of a frame count half: they would not get far
 MIN_PIXELS, MIN_SHARE = 30, 0.05  # unknown pixels of a key frame: at least so many, and this share of the first one's
+LEAST_PREFERENCE = 0.001  # a poor key frame is better than none
 DEEP = 3  # pixels from the known ones, up to which a smooth fill is not noticed
 
 
@@ -30,6 +31,7 @@ def key_frames(
     spacing     frames from one key frame of the last round to the next, at least. Default: 0, no such round
     """
     enough = max(MIN_PIXELS, MIN_SHARE * int(areas(unknown).max()))
+    preference = np.maximum(preference, LEAST_PREFERENCE)
 
     def worth(counted: np.ndarray, least: float) -> np.ndarray:
         sizes = areas(counted)

@@ -13,12 +13,13 @@ from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.flow.strain import mean_strain
 from vidinpaint.numerics.morphology import areas, dilate
 
-SINGLE_ROUNDS = 3  # at most; 6 took longer, and were no better
+SINGLE_ROUNDS = 3  # at most; 6 took longer, and were better in about as many cases as they were worse
 MIN_YIELD = 0.3  # of all unknown pixels; after a key frame that fills fewer, the rest lies where flow leads nowhere
 RESTLESS = 0.1  # mean strain at which the unknown pixels of a frame count half: they would not get far
 MIN_PIXELS, MIN_SHARE = 30, 0.05  # unknown pixels of a key frame: at least so many, and this share of the first one's
 LEAST_PREFERENCE = 0.001  # a poor key frame is better than none
 DEEP = 3  # pixels from the known ones, up to which a smooth fill is not noticed
+NOTICED = 2  # times the least unknown pixels of a key frame must lie deeper for one of the last round
 
 
 def key_frames(
@@ -45,7 +46,7 @@ def key_frames(
         yield [_best(scores)]
         if np.count_nonzero(unknown) > (1 - MIN_YIELD) * before:
             break
-    if spacing and (keys := _apart(worth(~dilate(~unknown, DEEP, "square"), 2 * enough), spacing)):
+    if spacing and (keys := _apart(worth(~dilate(~unknown, DEEP, "square"), NOTICED * enough), spacing)):
         yield keys
 
 

@@ -70,6 +70,27 @@ def test_rough_ground_that_is_a_little_out_of_place_is_no_shadow() -> None:
     assert shadows(darkened, np.roll(gravel, 3, 2), MASKS, seen_around(MASKS), NOTHING)[under].mean() > 0.95
 
 
+def railing(left: int) -> np.ndarray:
+    """Plain ground with dark bars from a column on."""
+    ground = np.full_like(GROUND, 0.8)
+    ground[:, :, left::4] = ground[:, :, left + 1 :: 4] = 0.3
+    return ground
+
+
+@pytest.mark.parametrize(("left", "frames", "is_shadow"), [(0, 4, False), (0, T, True), (W, 4, True)])
+def test_amid_clutter_only_what_lasts_is_a_shadow(left: int, frames: int, is_shadow: bool) -> None:
+    ground, dark = railing(left), SHADOW & (np.arange(T) < frames)[:, None, None]
+    found = shadows(np.where(dark[..., None], ground / 2, ground), ground, MASKS, seen_around(MASKS), NOTHING)
+    assert found[dark & np.roll(SHADOW, 6, 1)].mean() == is_shadow
+    assert found[dark & np.roll(MASKS, 2, 1)].all()  # right under the object, it would blink as a dark line
+
+
+def test_the_tip_of_a_shadow_that_reaches_into_clutter_is_not_left_as_a_speck() -> None:
+    ground, dark = railing(110), SHADOW & (np.arange(T) < 4)[:, None, None]
+    found = shadows(np.where(dark[..., None], ground / 2, ground), ground, MASKS, seen_around(MASKS), NOTHING)
+    assert found[dark].all()
+
+
 def test_dark_ground_that_no_frame_shows_is_no_shadow() -> None:
     frames = GROUND.copy()
     frames[:, 50:] *= np.float32(0.1)

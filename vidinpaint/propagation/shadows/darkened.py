@@ -5,24 +5,24 @@ two differ by a gain alone, about the same for all colours; someone who walks pa
 darkens, whereas waves, crowds and a background that is a little out of place make as much brighter: so what is brighter
 tells how much darker a shadow has to be. Only what touches the object's mask is its own shadow. The shadow of the
 frames just before and after, carried along with the object, decides where no other frame shows the background, and
-wherever the frame is darker: so its tip does not blink.
+wherever the frame is darker: so its tip does not blink. Amid `Clutter`, more is asked,
+except right under the object.
 """
 
-from collections.abc import Iterator
 from typing import NamedTuple
 
 import cv2
 import numpy as np
 
-from vidinpaint.core.window import Box
 from vidinpaint.numerics.channels import channel_max, channel_mean
 from vidinpaint.numerics.kernels import kernel, read_only
 from vidinpaint.numerics.median import median
-from vidinpaint.numerics.morphology import bounding_box, centre_of_mass, dilate, parts_at
+from vidinpaint.numerics.morphology import bounding_box, dilate, parts_at
 from vidinpaint.numerics.resampling import block_means
 from vidinpaint.numerics.threads import in_threads
+from vidinpaint.propagation.shadows.along_masks import NEIGHBOURS, centres_of, neighbours, votes_around
+from vidinpaint.propagation.shadows.clutter import Clutter
 
-Region = tuple[slice, slice]
 AVERAGED = 7  # pixels; size of the neighbourhoods that have one gain
 TIP = 3  # pixels; the same for the tips of a shadow, which are too thin to change a larger neighbourhood
 MAX_GAIN = 0.93  # of a shadow; a fainter one is not seen
@@ -39,8 +39,7 @@ GAP = np.ones((9, 9), np.uint8)  # what fits into it between an object and its s
 DISTINCT, AS_DARK = 0.6, (0.45, 1.3)  # gain of a shadow that its brightness tells; the range of that, in usual ones
 THINNEST = 1  # pixels; what is seen of a shadow must be thicker to be found
 PENUMBRA = 3  # pixels around a shadow that are still a little darker
-NEIGHBOURS = 6  # frames before and after that decide where a frame cannot be compared
-ALIKE, MIN_WITNESSES = 0.06, 2  # difference of colours up to which such a frame shows the same; how many must
+ALIKE, MIN_WITNESSES = 0.06, 2  # difference of colours up to which a neighbour shows the same; how many must
 
 
 class _Darkening(NamedTuple):
@@ -82,14 +81,18 @@ def shadows(
     found = np.stack(in_threads(lambda one: parts_at(*one), zip(broad, tips)))
     votes = found.view(np.int8) - (seen & ~found)
     centres, usual = centres_of(masks), _usual_brightness(frames, background, found)
+    clutter = Clutter(found, seen, centres)
 
     def shadow(t: int) -> np.ndarray:
         mask, brightness = masks[t], channel_mean(frames[t])
         darker = brightness < MAX_GAIN * channel_mean(background[t])
-        dark = found[t] | _carried(votes, centres, t) & (darker | ~seen[t]) | _umbra(brightness, mask) & ~seen[t]
-        dark &= ~joined[t]
-        own = parts_at(joined[t], dark | dilate(mask, CONTACT)) & dark
+        carried = (votes_around(votes, centres, t) > 0) & (darker | ~seen[t])
+        dark = (found[t] | carried | _umbra(brightness, mask) & ~seen[t]) & ~joined[t]
+        touching = joined[t] | dilate(mask, CONTACT)
+        own = parts_at(joined[t], dark | touching) & dark
         own |= _continued(own, brightness, usual, mask, ~seen[t] & ~joined[t] & ~others[t])
+        own &= ~clutter.among(own, t, brightness, mask) | _underside(mask, THINNEST) & found[t]
+        own &= parts_at(joined[t], own | touching)
         return dilate(parts_at(own, _gaps(joined[t] | own)), PENUMBRA) & ~(others[t] & ~found[t])
 
     return np.stack(in_threads(shadow, range(len(masks))))
@@ -121,8 +124,7 @@ def thinnest_shadows(masks: np.ndarray, found: np.ndarray) -> np.ndarray:
     thinnest, has_one = np.zeros_like(masks), np.asarray(found.any((1, 2)))
     for t in np.flatnonzero(masks.any((1, 2))):
         if has_one[max(0, t - NEIGHBOURS) : t + NEIGHBOURS + 1].any():
-            lowest = slice(lowest_quarter(masks[t]), None)
-            thinnest[t, lowest] = _below(masks[t], THINNEST)[lowest]
+            thinnest[t] = _underside(masks[t], THINNEST)
     return thinnest
 
 
@@ -157,7 +159,7 @@ def lying_under(things: np.ndarray, mask: np.ndarray) -> np.ndarray:
     if not (box and things.any()):
         return np.zeros_like(mask)
     rows = np.arange(len(mask))[:, None]
-    underside = _below(mask, CONTACT) & ~mask & (rows >= lowest_quarter(mask))
+    underside = _underside(mask, CONTACT) & ~mask
     return things & parts_at(things & underside, things) & ~parts_at(things & (rows < box.y + box.height // 2), things)
 
 
@@ -169,6 +171,13 @@ def _in_contact(mask: np.ndarray) -> np.ndarray:
 def _below(mask: np.ndarray, pixels: int = UNDER) -> np.ndarray:
     """bool (H, W): the mask, and what lies right under it."""
     return np.asarray(cv2.dilate(mask.astype(np.uint8), np.ones((pixels + 1, 1), np.uint8), anchor=(0, pixels)) > 0)
+
+
+def _underside(mask: np.ndarray, pixels: int) -> np.ndarray:
+    """bool (H, W): the lowest quarter of a mask, and so many pixels under it."""
+    underside = _below(mask, pixels)
+    underside[: lowest_quarter(mask) if mask.any() else 0] = False
+    return underside
 
 
 def lowest_quarter(mask: np.ndarray) -> int:
@@ -263,34 +272,6 @@ def _around(values: np.ndarray) -> np.ndarray:
     """float32 (T, h, w): the means of values (T, H, W) around each block, and over the neighbouring frames."""
     blocks = np.stack(in_threads(lambda one: _average(block_means(one.astype(np.float32), BLOCK), AROUND), values))
     return np.asarray(cv2.blur(blocks.reshape(len(blocks), -1), (1, 2 * NEIGHBOURS + 1)).reshape(blocks.shape))
-
-
-def _carried(votes: np.ndarray, centres: list[np.ndarray | None], t: int) -> np.ndarray:
-    """bool (H, W): where most of the neighbouring frames that can tell have a shadow, moved along with the mask.
-
-    votes  int8 (T, H, W): 1 for a shadow, -1 for none, 0 where a frame cannot tell; centres: of the masks
-    """
-    total = np.zeros(votes.shape[1:], np.int8)
-    for other, here, there in neighbours(centres, t, total.shape):
-        total[here] += votes[other][there]
-    return total > 0
-
-
-def neighbours(
-    centres: list[np.ndarray | None], t: int, shape: tuple[int, ...]
-) -> Iterator[tuple[int, Region, Region]]:
-    """The frames around frame t, with the regions of t and of each that overlap when the centres of their masks do."""
-    for other in range(max(0, t - NEIGHBOURS), min(len(centres), t + NEIGHBOURS + 1)):
-        here, there = centres[t], centres[other]
-        if other != t and here is not None and there is not None:
-            x, y = map(round, (here - there).tolist())
-            size = shape[1] - abs(x), shape[0] - abs(y)
-            yield other, Box(max(x, 0), max(y, 0), *size).slices, Box(max(-x, 0), max(-y, 0), *size).slices
-
-
-def centres_of(masks: np.ndarray) -> list[np.ndarray | None]:
-    """Of the mass of masks bool (T, H, W), since a stretched leg moves that of their box; None for an empty one."""
-    return [centre_of_mass(mask) if mask.any() else None for mask in masks]
 
 
 def _average(values: np.ndarray, side: int) -> np.ndarray:

@@ -13,7 +13,8 @@ import numpy as np
 from vidinpaint.numerics.channels import channel_max, channel_mean, channel_min
 from vidinpaint.numerics.morphology import dilate, parts_at
 from vidinpaint.numerics.threads import in_threads
-from vidinpaint.propagation.shadows.darkened import BLACK, CONTACT, NEIGHBOURS, PENUMBRA, lowest_quarter
+from vidinpaint.propagation.shadows.along_masks import NEIGHBOURS
+from vidinpaint.propagation.shadows.darkened import BLACK, CONTACT, PENUMBRA, lowest_quarter
 
 MAX_GAIN = 0.8  # of the pixels from which the colours are taken; fainter shadows are too much like the ground
 MIN_SAMPLES = 100  # pixels, in all frames

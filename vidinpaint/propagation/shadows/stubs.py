@@ -11,15 +11,8 @@ import numpy as np
 from vidinpaint.numerics.channels import channel_max, channel_mean, channel_min
 from vidinpaint.numerics.morphology import bounding_box, dilate, parts_at
 from vidinpaint.numerics.threads import in_threads
-from vidinpaint.propagation.shadows.darkened import (
-    BLACK,
-    MAX_TINT,
-    MIN_GAIN,
-    PENUMBRA,
-    centres_of,
-    lowest_quarter,
-    neighbours,
-)
+from vidinpaint.propagation.shadows.along_masks import centres_of, neighbours
+from vidinpaint.propagation.shadows.darkened import BLACK, MAX_TINT, MIN_GAIN, PENUMBRA, lowest_quarter
 
 THICKEST = np.ones((13, 1), np.uint8)  # what is darker than the pixels above and below it must fit into this
 MAX_GAIN = 0.88  # of a shadow against that ground

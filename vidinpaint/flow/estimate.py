@@ -30,10 +30,10 @@ from vidinpaint.numerics.threads import in_threads
 
 Guess = Callable[[np.ndarray, np.ndarray, np.ndarray, np.ndarray], np.ndarray]  # see `LearnedCompletion`
 MIN_MOTION = 0.05  # pixels per frame: less counts as no motion while the camera rests
-HARDLY_REACHING, MOST_REACHING, MOST_REACHING_LOOSE = 0.22, 0.8, 0.45
+HARDLY_REACHING, MOST_REACHING = 0.22, 0.45
 """Pixels that move by themselves beyond a mask's surroundings, per masked pixel. Up to the first, the mask hides all of
 an object, and what is behind it is likely to move with the background; from the second on, it hides a part of
-something, or from the third, if it is not known to outline an object."""
+something."""
 SLOW_CAMERA = 1.0
 """Pixels per frame up to which both motions are tried even then, if masks outline an object. A faster camera may follow
 it, and flow that leads to its shadow again agrees almost as well as the background's."""
@@ -81,7 +81,7 @@ def first_flow(
             return _without_choice(_in_layers(around, background, masks, region, follows))
     if follows:
         reaching = reaching_out(forward, background[0], masks[:-1] & ~still[:, None, None], outlined)
-        if reaching < (MOST_REACHING if outlined else MOST_REACHING_LOOSE):
+        if reaching < MOST_REACHING:
             passing = passing_things(forward, backward, background, masks, still)
             alone = _background_alone(around, background, masks, passing, method.completes)
     del background  # large

@@ -5,8 +5,7 @@ two differ by a gain alone, about the same for all colours; someone who walks pa
 darkens, whereas waves, crowds and a background that is a little out of place make as much brighter: so what is brighter
 tells how much darker a shadow has to be. Only what touches the object's mask is its own shadow. The shadow of the
 frames just before and after, carried along with the object, decides where no other frame shows the background, and
-wherever the frame is darker: so its tip does not blink. Amid `Clutter`, more is asked,
-except right under the object.
+wherever the frame is darker: so its tip does not blink. Amid `Clutter`, more is asked, except right under the object.
 """
 
 from typing import NamedTuple
@@ -87,11 +86,12 @@ def shadows(
         mask, brightness = masks[t], channel_mean(frames[t])
         darker = brightness < MAX_GAIN * channel_mean(background[t])
         carried = (votes_around(votes, centres, t) > 0) & (darker | ~seen[t])
-        dark = (found[t] | carried | _umbra(brightness, mask) & ~seen[t]) & ~joined[t]
+        umbra = _umbra(brightness, mask) & ~seen[t]  # no frame can confirm it, and its own edge is no clutter
+        dark = (found[t] | carried | umbra) & ~joined[t]
         touching = joined[t] | dilate(mask, CONTACT)
         own = parts_at(joined[t], dark | touching) & dark
         own |= _continued(own, brightness, usual, mask, ~seen[t] & ~joined[t] & ~others[t])
-        own &= ~clutter.among(own, t, brightness, mask) | _underside(mask, THINNEST) & found[t]
+        own &= ~clutter.among(own, t, brightness, mask | umbra) | _underside(mask, THINNEST) & found[t]
         own &= parts_at(joined[t], own | touching)
         return dilate(parts_at(own, _gaps(joined[t] | own)), PENUMBRA) & ~(others[t] & ~found[t])
 

@@ -18,7 +18,7 @@ DETAIL, AROUND = (5, 5), (21, 21)  # pixels; size of what counts as detail, and 
 MAX_CONTRAST = 0.075  # of plain ground: the mean deviation of the logarithm of its brightness
 BLACK = np.float32(0.03)  # added to every brightness, so that the noise of dark places is no contrast
 MIN_SHARE = 0.15  # of a shadow; less is its own tip, which would stay as a speck
-EDGE = 3  # pixels around a mask that show its own edge
+EDGE = 3  # pixels around what is ignored that show its own edge
 
 
 class Clutter:
@@ -30,18 +30,21 @@ class Clutter:
     def __init__(self, found: np.ndarray, seen: np.ndarray, centres: Centres) -> None:
         self._votes, self._centres = FOR * found.view(np.int8) - AGAINST * (seen & ~found).view(np.int8), centres
 
-    def among(self, shadow: np.ndarray, t: int, brightness: np.ndarray, mask: np.ndarray) -> np.ndarray:
-        """bool (H, W): that part of what seems the shadow in frame t; brightness float32 (H, W), 0 to 1."""
+    def among(self, shadow: np.ndarray, t: int, brightness: np.ndarray, ignored: np.ndarray) -> np.ndarray:
+        """bool (H, W): that part of what seems the shadow in frame t.
+
+        brightness float32 (H, W), 0 to 1; ignored bool (H, W): the object, and all else whose edge is no contrast.
+        """
         if not shadow.any():
             return shadow
         votes = votes_around(self._votes, self._centres, t, FRAMES)
         lasting = cv2.blur(votes.astype(np.int16), (3, 3)) >= FOR
-        clutter = shadow & _has_contrast(brightness, mask) & ~dilate(lasting, BESIDE, "square")
+        clutter = shadow & _has_contrast(brightness, ignored) & ~dilate(lasting, BESIDE, "square")
         return clutter if np.count_nonzero(clutter) > MIN_SHARE * np.count_nonzero(shadow) else np.zeros_like(shadow)
 
 
-def _has_contrast(brightness: np.ndarray, mask: np.ndarray) -> np.ndarray:
+def _has_contrast(brightness: np.ndarray, ignored: np.ndarray) -> np.ndarray:
     logarithm = np.log(np.maximum(brightness, 0) + BLACK)
     excess = cv2.absdiff(logarithm, cv2.blur(logarithm, DETAIL)) - np.float32(MAX_CONTRAST)
-    excess[dilate(mask, EDGE)] = 0
+    excess[dilate(ignored, EDGE)] = 0
     return np.asarray(cv2.blur(excess, AROUND) > 0)

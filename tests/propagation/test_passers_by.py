@@ -88,6 +88,13 @@ def test_there_is_no_region_if_the_ground_moves_off_its_plane() -> None:
     assert disturbed_region(frames, MASKS, plane(0), flow) is None
 
 
+@pytest.mark.parametrize(("over_the_ground", "passes"), [(0.05, False), (0.5, True)])
+def test_beside_an_object_what_moves_almost_with_the_ground_does_not_pass(over_the_ground: float, passes: bool) -> None:
+    frames, walker = scene(camera=1)
+    flow = plane(1) + flow_of(walker, over_the_ground)
+    assert (disturbed_region(frames, MASKS, plane(1), flow, outlined=True) is not None) == passes
+
+
 def test_no_part_stays_of_a_thing_that_rests_in_most_frames_and_is_then_lifted() -> None:
     frames, thing = np.full((T, H, W, 3), np.float32([0.5, 0.8, 0.6])), texture(60 + 4 * T, 20, seed=1)
     for t in range(T):

@@ -7,6 +7,7 @@ passer-by would stand there as a ghost. So the background is completed without t
 import cv2
 import numpy as np
 
+from vidinpaint.core.flow_pair import camera_motion
 from vidinpaint.flow.ground_places import aligned, ground_places
 from vidinpaint.flow.transients import transients
 from vidinpaint.numerics.channels import channel_max, lengths
@@ -31,18 +32,21 @@ Beyond it, what was taken for the ground moves itself: ten such cases, which did
 MIN_SPEED, EDGE = 1.5, 8
 """Pixels per frame of the things so near a mask, in the median. One flow follows slower ones; and a thing that mostly
 rests would be taken for the background, and stay under the mask when it has gone."""
+MIN_SHARE = 0.1
+"""Of the camera's speed, by which these things move over the plane. In a fast pan, the typical picture is out of place,
+and every edge near the camera differs from it: by 0.04 in such a clip, and by 0.6 or more where something passed."""
 
 
 def disturbed_region(
-    frames: np.ndarray, masks: np.ndarray, plane: np.ndarray, flow: np.ndarray | None = None
+    frames: np.ndarray, masks: np.ndarray, plane: np.ndarray, flow: np.ndarray, outlined: bool = False
 ) -> np.ndarray | None:
     """bool (T, H, W), under the masks and beside them; None if these move on, or are disturbed never or all the time.
 
-    frames  float32 (T, H, W, 3) RGB in [0, 1], of one exposure
-    masks   bool (T, H, W), True = inpaint
-    plane   float32 (T - 1, H, W, 2): the motion of the background's plane to the next frame, in pixels
-    flow    the same as estimated, which must confirm that only the things move. Default: None, it is not asked;
-            beside an object, its shadow and its soft edge move, too
+    frames    float32 (T, H, W, 3) RGB in [0, 1], of one exposure
+    masks     bool (T, H, W), True = inpaint
+    plane     float32 (T - 1, H, W, 2): the motion of the background's plane to the next frame, in pixels
+    flow      the same as estimated, which must confirm that the things move, and nothing else
+    outlined  whether the masks outline an object, whose shadow and soft edge may move, too. Default: False
     """
     places = ground_places(plane)
     if not _stay(masks, places):
@@ -55,7 +59,7 @@ def disturbed_region(
     is_passed = shares.max() >= LEAST and shares.mean() <= MOST
     if not (is_passed and _is_calm(frames, masks, region, places)):
         return None
-    return region if flow is None or _only_things_move(flow, plane, masks, things, region) else None
+    return region if _flow_confirms(flow, plane, masks, things, region, outlined) else None
 
 
 def disturbed_shares(region: np.ndarray, masks: np.ndarray) -> np.ndarray:
@@ -89,18 +93,19 @@ def _is_calm(frames: np.ndarray, masks: np.ndarray, region: np.ndarray, places: 
     return bool(shares and np.median(shares) <= MAX_RESTLESS)
 
 
-def _only_things_move(
-    flow: np.ndarray, plane: np.ndarray, masks: np.ndarray, things: np.ndarray, region: np.ndarray
+def _flow_confirms(
+    flow: np.ndarray, plane: np.ndarray, masks: np.ndarray, things: np.ndarray, region: np.ndarray, outlined: bool
 ) -> bool:
     """Whether the things at the masks move clearly over the plane, and hardly any ground outside the region."""
+    least = np.maximum(MIN_SHARE * lengths(camera_motion(plane)), 0 if outlined else MIN_SPEED)
 
-    def speeds(t: int) -> tuple[np.ndarray, np.ndarray]:
-        speed, ground = lengths(flow[t] - plane[t]), ~masks[t] & ~region[t]
-        return speed[dilate(masks[t], EDGE) & things[t]], speed[dilate(masks[t], BESIDE) & ground]
+    def moving(t: int) -> tuple[np.ndarray, np.ndarray]:
+        speed, ground = lengths(flow[t] - plane[t]), dilate(masks[t], BESIDE) & ~masks[t] & ~region[t]
+        return speed[dilate(masks[t], EDGE) & things[t]] >= least[t], speed[ground] > OFF_PLANE
 
-    of_things, of_ground = map(np.concatenate, zip(*in_threads(speeds, range(len(flow)))))
-    do_pass = 2 * np.count_nonzero(of_things >= MIN_SPEED) > len(of_things)
-    return bool(do_pass and np.count_nonzero(of_ground > OFF_PLANE) <= MAX_OFF_PLANE * len(of_ground))
+    of_things, of_ground = map(np.concatenate, zip(*in_threads(moving, range(len(flow)))))
+    do_pass = 2 * np.count_nonzero(of_things) > len(of_things)
+    return bool(do_pass and (outlined or np.count_nonzero(of_ground) <= MAX_OFF_PLANE * len(of_ground)))
 
 
 def _any_near(masks: np.ndarray, t: int, frames: int) -> np.ndarray:

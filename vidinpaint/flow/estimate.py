@@ -76,7 +76,7 @@ def first_flow(
     alone, reaching = None, np.inf
     background = _planes(around, masks) if follows or layers else []
     if layers and method.completes:
-        region = disturbed_region(frames, masks, background[0], None if outlined else forward)
+        region = disturbed_region(frames, masks, background[0], forward, outlined)
         if region is not None:
             return _without_choice(_in_layers(around, background, masks, region, follows))
     if follows:

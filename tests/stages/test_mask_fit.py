@@ -72,20 +72,20 @@ def test_in_large_frames_a_mask_that_moves_is_widened_more(clip: np.ndarray, mov
     assert (in_large > 1.5 * in_small > 0) == wider
 
 
-def with_shadow(margin: int) -> tuple[np.ndarray, np.ndarray, np.ndarray]:
+def with_shadow(margin: int, gain: float = 0.6) -> tuple[np.ndarray, np.ndarray, np.ndarray]:
     """Frames of 360 lines in which a sharp disc has a shadow; its masks with a margin; the shadow well beside these."""
     around = (0, 0), (120, 120), (80, 80)
     disc, masks, clear = (np.pad(discs(radius), around) for radius in (24, 24 + margin, 31))
     shadow = np.roll(np.pad(discs(16), around), 28, 1)
     frames = pan(T, *disc.shape[1:], 1.0) * np.float32(0.4) + np.float32(0.5)
-    frames[shadow] *= 0.5
+    frames[shadow] *= gain
     frames[disc] = 0.9, 0.1, 0.1
     return np.rint(frames * 255).astype(np.uint8), masks, shadow & ~clear
 
 
-@pytest.mark.parametrize(("margin", "goes"), [(3, True), (6, False)])
-def test_a_narrow_margin_does_not_bring_the_shadow_back(margin: int, goes: bool) -> None:
-    frames, masks, shadow = with_shadow(margin)
+@pytest.mark.parametrize(("margin", "gain", "goes"), [(3, 0.6, True), (6, 0.6, False), (6, 0.3, True)])
+def test_a_shadow_goes_beside_a_narrow_margin_and_a_deep_one_beside_any(margin: int, gain: float, goes: bool) -> None:
+    frames, masks, shadow = with_shadow(margin, gain)
     outside = changed(frames, masks)
     assert outside[shadow].mean() > 0.8 if goes else not outside.any()
     assert not outside[:, :170].any()  # the masks themselves are not widened
@@ -98,9 +98,9 @@ def test_black_bars_change_nothing_about_the_shadow() -> None:
     assert (between != changed(frames, masks)).sum() < 0.2 * shadow.sum()
 
 
-@pytest.mark.parametrize("quarters", [1, 2, 3])
-def test_the_shadow_goes_in_a_clip_that_is_stored_turned(tmp_path: Path, quarters: int) -> None:
-    frames, masks, shadow = with_shadow(3)
+@pytest.mark.parametrize(("quarters", "margin"), [(1, 3), (2, 6), (3, 6)])
+def test_the_shadow_goes_in_a_clip_that_is_stored_turned(tmp_path: Path, quarters: int, margin: int) -> None:
+    frames, masks, shadow = with_shadow(margin, 0.3)
     stored = np.ascontiguousarray(np.rot90(frames, -quarters, (1, 2)))
     with av.open(str(tmp_path / "phone.mov"), "w") as container:
         stream = container.add_stream("png", rate=25, width=stored.shape[2], height=stored.shape[1], pix_fmt="rgb24")

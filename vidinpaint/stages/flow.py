@@ -99,7 +99,7 @@ class EstimateFlow(Settings):
                 flow = continued_flow(method, frames, mask)
             else:
                 layers = self._has_layers() and not strokes
-                flow = self._estimate(method, frames, mask, follows, mask_fit.follows, passes, layers)
+                flow = self._estimate(method, frames, mask, follows, mask_fit.outlined, passes, layers)
             return with_local_cuts(flow, frames, mask)
 
         if not at_rest.is_from(Source.PROPAGATED).any():

@@ -17,7 +17,7 @@ from vidinpaint.masks.growing import grown
 from vidinpaint.masks.late import MOST_LATE, TimelyMasks, lateness
 from vidinpaint.masks.masks import Masks
 from vidinpaint.masks.missing import MissingMasks, ReadFrames, missing_ranges
-from vidinpaint.masks.rim import rim_width
+from vidinpaint.masks.outline_fit import outline_fit
 from vidinpaint.masks.specs import MaskSpec
 from vidinpaint.masks.unsteady import SteadyMasks, is_unsteady
 from vidinpaint.planning.timeline import Timeline
@@ -63,8 +63,9 @@ class MeasureFit(Settings):
             outlines = replace(fit, missing=())  # masks that are made up are wider
             drawn = _completed(reader, timeline, given_masks.as_drawn(), outlines)
             chosen = _chosen(given_masks, range(len(given_masks)))  # or all masks would be completed
-            rim = rim_width(*_sample(reader, timeline, drawn, chosen), _move(given_masks))
-            fit = replace(fit, follows=rim is not None or fit.unsteady or bool(fit.late), rim=rim or 0)
+            outline = outline_fit(*_sample(reader, timeline, drawn, chosen), _move(given_masks))
+            follows = outline.follows or fit.unsteady or bool(fit.late)
+            fit = replace(fit, follows=follows, rim=outline.rim, generous=outline.generous)
         if self.tracked and _move(given_masks):
             fit = replace(fit, follows=True, tracked=not fit.rim)
         return fit
@@ -109,11 +110,15 @@ def _move(masks: Masks) -> bool:
 def _sample(
     reader: Reader, timeline: Timeline, masks: Masks, chosen: Sequence[int]
 ) -> tuple[list[np.ndarray], list[np.ndarray]]:
-    """Some frames float32 (H, W, 3), and their masks bool (H, W)."""
+    """Some frames float32 (H, W, 3), and their masks bool (H, W), upright."""
     with reader.reopen() as own_reader:
         clips = [own_reader.read(timeline.pts, frame, frame + 1) for frame in chosen]
     frames = [rgb_from_planes(clip, Box(0, 0, clip.width, clip.height))[0] for clip in clips]
-    return frames, [masks.read(frame, frame + 1)[0] for frame in chosen]
+
+    def upright(pictures: list[np.ndarray]) -> list[np.ndarray]:
+        return [np.ascontiguousarray(reader.info.turn(picture)) for picture in pictures]
+
+    return upright(frames), upright([masks.read(frame, frame + 1)[0] for frame in chosen])
 
 
 @dataclass(frozen=True)

@@ -83,8 +83,8 @@ def _mask_fit_json(fit: MaskFit) -> dict[str, Any]:
 
 def _mask_fit(written: dict[str, Any]) -> MaskFit:
     missing, unsteady = _ranges(written["missing"]), bool(written["unsteady"])
-    follows, tracked = bool(written["follows"]), bool(written["tracked"])
-    return MaskFit(follows, int(written["rim"]), missing, unsteady, int(written["late"]), tracked)
+    follows, tracked, generous = (bool(written[name]) for name in ("follows", "tracked", "generous"))
+    return MaskFit(follows, int(written["rim"]), missing, unsteady, int(written["late"]), tracked, generous)
 
 
 def _plan_json(plan: Plan) -> dict[str, Any]:

@@ -6,9 +6,10 @@ import pytest
 
 from tests.masks.test_fringe import H, T, W, discs, with_object
 from tests.scenes import pan
+from vidinpaint.masks.fit import MaskFit
 from vidinpaint.masks.fringe import fringe_width
 from vidinpaint.masks.margin import margin_width
-from vidinpaint.masks.rim import rim_width
+from vidinpaint.masks.outline_fit import outline_fit
 
 
 def enlarged(frames: np.ndarray, masks: np.ndarray, times: int) -> tuple[list[np.ndarray], list[np.ndarray]]:
@@ -36,7 +37,27 @@ def test_imposed_masks_hold_no_object(paint: str) -> None:
     frames, masks = pan(T, H, W, 1.0), discs(30)
     frames[masks] = {"nothing": frames, "black": 0 * frames, "another picture": pan(T, H, W, 2.0, seed=3)}[paint][masks]
     assert margin_width(list(frames), masks) is None
-    assert rim_width(list(frames), list(masks), moving=True) is None
+    assert outline_fit(list(frames), list(masks), moving=True) == MaskFit()
+
+
+def with_contact_shadow(frames: np.ndarray, margin: int) -> list[np.ndarray]:
+    """The frames, with a dark band from the disc to 4 pixels under the masks that have this margin."""
+    shadow = np.zeros((T, H, W), bool)
+    for t in range(T):
+        shadow[t, 90 : 95 + margin, 44 + 4 * t : 76 + 4 * t] = True
+    return list(np.where(shadow[..., None], np.float32(0.1) * frames, frames))
+
+
+def test_a_wide_margin_is_generous_unless_it_ends_in_a_deep_shadow() -> None:
+    frames, masks = with_object(0.5), list(discs(36))
+    assert outline_fit(list(frames), masks, moving=True) == MaskFit(generous=True)
+    assert outline_fit(with_contact_shadow(frames, 6), masks, moving=True) == MaskFit(follows=True)
+
+
+def test_a_very_wide_margin_that_ends_in_a_deep_shadow_is_recognised() -> None:
+    frames, masks = with_contact_shadow(with_object(0.5), 18), list(discs(48))
+    assert margin_width(frames, masks) is None
+    assert outline_fit(frames, masks, moving=True) == MaskFit(follows=True)
 
 
 def test_blocks_do_not_mix_paint_into_the_pixels_beside_it() -> None:
@@ -46,6 +67,6 @@ def test_blocks_do_not_mix_paint_into_the_pixels_beside_it() -> None:
 
 
 def test_the_rim_of_what_moves_grows_with_the_frames() -> None:
-    small, large = (rim_width(*enlarged(with_object(0.5), discs(30), times), moving=True) for times in (4, 12))
+    small, large = (outline_fit(*enlarged(with_object(0.5), discs(30), times), moving=True).rim for times in (4, 12))
     assert small
     assert large == pytest.approx(3 * small, rel=0.25)

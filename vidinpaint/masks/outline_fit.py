@@ -1,0 +1,43 @@
+"""`outline_fit`: whether masks outline an object, and how much has to go with them so that nothing of it is left."""
+
+from vidinpaint.masks.border import Frames
+from vidinpaint.masks.contact_shadow import end_in_shadow
+from vidinpaint.masks.fit import MaskFit
+from vidinpaint.masks.fringe import fringe_width
+from vidinpaint.masks.margin import margin_width
+
+MORE = 2  # pixels beyond the measured fringe: masks are not equally tight everywhere
+MORE_MOVING, MOST = 0.012, 8
+"""The same around what moves, as a share of the frame's shorter side, and in blocks at most: its edge is blurred. That
+of a car in 480 lines showed up to 5 pixels beyond the fringe."""
+LINES = 480  # blocks of the shorter side of large frames, in which the edge of what moves is too soft for single pixels
+LEAST_FRINGE = 2  # blocks
+WIDE_MARGIN = 0.011  # of the shorter side: whoever has drawn a wider one has said what should go
+
+
+def outline_fit(frames: Frames, masks: Frames, moving: bool) -> MaskFit:
+    """Its `follows`, `rim` and `generous`.
+
+    frames  float32 (H, W, 3) in [0, 1], upright, and their masks bool (H, W), True = inpaint
+    moving  whether the masks move
+    """
+    if not frames:
+        return MaskFit()
+    if not moving:
+        fringe = fringe_width(frames, masks)
+        return MaskFit(follows=True, rim=fringe + MORE) if fringe else MaskFit()
+    side = min(masks[0].shape)
+    block = max(1, side // LINES)
+    more = max(MORE, min(int(MORE_MOVING * side), MOST * block))
+    if fringe := fringe_width(frames, masks, block):
+        return MaskFit(follows=True, rim=fringe + more)
+    margin = margin_width(frames, masks, block)
+    if margin is None:
+        if side >= LINES and (fringe := fringe_width(frames, masks, 2 * block)):  # of what is thin, or blurred
+            return MaskFit(follows=True, rim=fringe + more)
+        # a margin beyond the reach of the first measurement
+        return MaskFit(follows=end_in_shadow(frames, masks) and (margin_width(frames, masks, 2 * block) or 0) > 0)
+    if margin <= 0:
+        return MaskFit(follows=True, rim=LEAST_FRINGE * block + more - margin)
+    generous = margin > WIDE_MARGIN * side and not end_in_shadow(frames, masks)
+    return MaskFit(follows=not generous, generous=generous)

@@ -46,13 +46,14 @@ def complete(
     return smooth, planes
 
 
-def background_planes(flow: np.ndarray, near: np.ndarray) -> np.ndarray:
+def background_planes(flow: np.ndarray, near: np.ndarray, known: np.ndarray | None = None) -> np.ndarray:
     """float64 (P, 8): the motion of the background around the masks, by the parameters of `planar.py`.
 
     flow float32 (P, H, W, 2); near bool (P, H, W): the masks and what lies beside them, where flow is not trusted.
-    Planes that hardly move there are exactly zero, which neither blurs nor drifts.
+    Planes that hardly move there are exactly zero, which neither blurs nor drifts. known, the same: where it is
+    trusted. Default: everywhere else.
     """
-    planes = fit_planar(flow, ~near)
+    planes = fit_planar(flow, ~near if known is None else known)
     sampled = near[:, ::SAMPLED, ::SAMPLED]
     length = lengths(planar_fields(planes, *sampled.shape[1:]))  # the parameters hold for any size of the picture
     mean = (length * sampled).sum((1, 2)) / np.maximum(sampled.sum((1, 2)), 1)

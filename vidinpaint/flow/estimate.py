@@ -18,6 +18,7 @@ from vidinpaint.flow.interface import FlowMethod
 from vidinpaint.flow.parallax import with_parallax
 from vidinpaint.flow.partly_hidden import keep_partly_hidden
 from vidinpaint.flow.passing_things import passing_things
+from vidinpaint.flow.plain_places import plain_places
 from vidinpaint.flow.planar import planar_fields
 from vidinpaint.flow.reaching_out import reaching_out
 from vidinpaint.flow.static_pairs import static_pairs
@@ -30,7 +31,7 @@ from vidinpaint.numerics.threads import in_threads
 
 Guess = Callable[[np.ndarray, np.ndarray, np.ndarray, np.ndarray], np.ndarray]  # see `LearnedCompletion`
 MIN_MOTION = 0.05  # pixels per frame: less counts as no motion while the camera rests
-HARDLY_REACHING, MOST_REACHING = 0.22, 0.45
+HARDLY_REACHING, MOST_REACHING = 0.18, 0.42
 """Pixels that move by themselves beyond a mask's surroundings, per masked pixel. Up to the first, the mask hides all of
 an object, and what is behind it is likely to move with the background; from the second on, it hides a part of
 something."""
@@ -74,13 +75,14 @@ def first_flow(
     if still.all() or not masks.any():
         return _without_choice(_flow_pair(forward, backward, still))
     alone, reaching = None, np.inf
-    background = _planes(around, masks) if follows or layers else []
+    plain = plain_places(frames, masks) if follows else np.zeros_like(masks)
+    background = _planes(around, masks, plain) if follows or layers else []
     if layers and method.completes:
         region = disturbed_region(frames, masks, background[0], forward, outlined)
         if region is not None:
             return _without_choice(_in_layers(around, background, masks, region, follows))
     if follows:
-        reaching = reaching_out(forward, background[0], masks[:-1] & ~still[:, None, None], outlined)
+        reaching = reaching_out(forward, background[0], masks[:-1] & ~still[:, None, None], plain, outlined)
         if reaching < MOST_REACHING:
             passing = passing_things(forward, backward, background, masks, still)
             alone = _background_alone(around, background, masks, passing, method.completes)
@@ -159,11 +161,12 @@ def passing_by(around: FlowAround, masks: np.ndarray) -> np.ndarray:
     return passing_things(around.forward, around.backward, _planes(around, masks), masks, around.still)
 
 
-def _planes(around: FlowAround, masks: np.ndarray) -> list[np.ndarray]:
-    """float32 (T - 1, H, W, 2) twice: the motion of the background's plane forward and backward."""
+def _planes(around: FlowAround, masks: np.ndarray, plain: np.ndarray | bool = False) -> list[np.ndarray]:
+    """float32 (T - 1, H, W, 2) twice: the motion of the background's plane forward and backward; see `plain_places`."""
     near = dilate(masks, NEAR)
-    planes = background_planes(around.forward, near[:-1]), background_planes(around.backward, near[1:])
-    return [planar_fields(each, *masks.shape[1:]) for each in planes]
+    known = ~(near | plain)
+    ways = (around.forward, near[:-1], known[:-1]), (around.backward, near[1:], known[1:])
+    return [planar_fields(background_planes(*way), *masks.shape[1:]) for way in ways]
 
 
 def _alone(

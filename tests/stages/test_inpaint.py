@@ -16,6 +16,7 @@ from vidinpaint.inpainters.interface import inpaint_array
 from vidinpaint.inpainters.pde.coherence import Coherence
 from vidinpaint.inpainters.pde.harmonic import Harmonic
 from vidinpaint.inpainters.pde.telea import Telea
+from vidinpaint.planning.timeline import Timeline
 from vidinpaint.reference_frames.alignment import ShotFrame
 from vidinpaint.reference_frames.reference_set import ReferenceSet
 from vidinpaint.stages.inpaint import Inpaint
@@ -60,7 +61,8 @@ def inpainted(
     window = Window(0, 0, 0, T, 0, T, (Box(0, 0, W, H),))
     others = (Window(1, 0, T, T + more, 0, T + more, window.crops),) if more else ()
     plan = Plan(np.arange(T + more), Fraction(1, 25), ((0, T + more),), (window, *others))
-    return stage(clip, np.repeat(MASK[None], T, 0), Box(0, 0, W, H), plan, window, canvas, static, references)
+    timeline = Timeline(plan.pts, plan.time_base, plan.shots, np.zeros(T + more, np.float32))
+    return stage(clip, np.repeat(MASK[None], T, 0), Box(0, 0, W, H), plan, window, canvas, static, references, timeline)
 
 
 def test_pixels_from_reference_frames_count_as_propagated() -> None:

@@ -14,6 +14,7 @@ from vidinpaint.core.window import Box
 BLACK = 28  # grey levels: black of video range with its noise
 FILLED = 0.9  # share of a row or column of a bar that is black: it may hold a small logo
 LEAST = 0.5  # of the width and height of the frame, that the picture has: less of it is a dark scene
+CLEAR, UNEQUAL = 0.08, 2  # share of a bar beside its subtitles, at least; pixels by which opposite bars may differ
 BLURRED = 2  # pixels of a small picture, by which the edge of a bar is found too far outside
 
 
@@ -65,4 +66,19 @@ def _bars(grey: np.ndarray) -> tuple[int, int, int, int]:
     if not len(columns) or not len(rows):
         return 0, 0, 0, 0
     height, width = grey.shape
-    return int(columns[0]), int(rows[0]), int(width - 1 - columns[-1]), int(height - 1 - rows[-1])
+    left, top, right, bottom = int(columns[0]), int(rows[0]), int(width - 1 - columns[-1]), int(height - 1 - rows[-1])
+    ways = (black.T, left, right), (black, top, bottom), (black.T[::-1], right, left), (black[::-1], bottom, top)
+    left, top, right, bottom = (_beside_text(*way) for way in ways)
+    return left, top, right, bottom
+
+
+def _beside_text(black: np.ndarray, found: int, opposite: int) -> int:
+    """The width of a bar that holds subtitles or a large logo: beside these, it is as wide as the opposite one.
+
+    black bool (h, w), with the bar at its top; found: its width as far as nearly all of it is black.
+    """
+    clear = black[: max(0, opposite - UNEQUAL)].all(0)
+    if opposite <= found + UNEQUAL or clear.mean() < CLEAR:
+        return found
+    width = int(np.argmax(black[:, clear].mean(1) < FILLED))
+    return width if abs(width - opposite) <= UNEQUAL else found

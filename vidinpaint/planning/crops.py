@@ -15,6 +15,7 @@ from vidinpaint.core.window import Box
 from vidinpaint.flow.downscaling import LONGEST
 
 MIN_SIDE = 128  # pixels
+LEAST_BAR = 16  # pixels of a bar that must be seen beside a mask
 AREA = 4.0  # pixels of a crop for each that is masked, at least
 MAX_FAST_AREA, MAX_FAST_AREA_LARGE = 110_000, 200_000
 """Pixels of a crop up to which a fast camera may enlarge it; the same in frames that are downscaled for flow. Under a
@@ -36,27 +37,52 @@ def find_crops(
     margin   smallest distance in pixels from a mask to the edge of its crop
     reach    larger distance in pixels that a fast camera needs, as far as MAX_FAST_AREA(_LARGE) allows. Default: 0
     filled   share of the boxes that is masked, 0 to 1. Default: all of it
-    picture  the part of the frame between black bars, with even edges: the crops of masks in it end there. Default:
-             None, there are none
+    picture  the part of the frame between black bars, with even edges. Crops end there: a mask that reaches into a bar
+             gets one on each side, unless it hides all of the bar. Default: None, there are none
 
     Edges lie on even pixels or on the edge of the frame, so that they coincide with chroma samples.
     """
     expansion = max(0.0, (math.sqrt(AREA * filled) - 1) / 2)
     fast_area = MAX_FAST_AREA if max(width, height) <= LONGEST else MAX_FAST_AREA_LARGE
+    boxes = _distinct(masks)
     crops: list[Box] = []
-    done: set[Box] = set()
+    for part in _parts(Box(0, 0, width, height), picture, boxes):
+        own: list[Box] = []
+        for box in filter(None, map(part.intersection, boxes)):
+            own = _with(own, _crop_of(box, part, max(margin, min(reach, _max_reach(box, fast_area))), expansion))
+        crops += _joined_where_cheap(own)
+    return tuple(sorted(crops))
+
+
+def _distinct(masks: Iterable[tuple[Box, ...]]) -> list[Box]:
+    """The boxes of all frames, each of them once."""
+    found: dict[Box, None] = {}
     previous: tuple[Box, ...] | None = None
     for boxes in masks:
-        if boxes is previous:  # a mask that does not change has the same tuple in all frames
-            continue
+        if boxes is not previous:  # a mask that does not change has the same tuple in all frames
+            found |= dict.fromkeys(boxes)
         previous = boxes
-        for box in boxes:
-            if box not in done:
-                done.add(box)
-                least = max(margin, min(reach, _max_reach(box, fast_area)))
-                limits = picture if picture and picture.intersection(box) == box else Box(0, 0, width, height)
-                crops = _with(crops, _crop_of(box, limits, least, expansion))
-    return tuple(sorted(_joined_where_cheap(crops)))
+    return list(found)
+
+
+def _parts(frame: Box, picture: Box | None, boxes: list[Box]) -> list[Box]:
+    """The picture and each of its bars; or the whole frame, if a bar cannot be completed from itself."""
+    if not picture:
+        return [frame]
+    right, bottom = picture.x + picture.width, picture.y + picture.height
+    sides = (
+        (0, 0, frame.width, picture.y),
+        (0, bottom, frame.width, frame.height - bottom),
+        (0, picture.y, picture.x, picture.height),
+        (right, picture.y, frame.width - right, picture.height),
+    )
+    bars = [Box(*side) for side in sides if min(side[2:])]
+
+    def hides(box: Box, bar: Box) -> bool:
+        wider = box.expanded(LEAST_BAR, LEAST_BAR, frame.width, frame.height)
+        return box.overlaps(bar) and wider.intersection(bar) == bar
+
+    return [frame] if any(hides(box, bar) for box in boxes for bar in bars) else [picture, *bars]
 
 
 def _max_reach(box: Box, area: int) -> int:

@@ -30,6 +30,10 @@ class Timeline:
     def __len__(self) -> int:
         return len(self.pts)
 
+    def in_bar(self, box: Box) -> bool:
+        """Whether all of a box lies in the black bars."""
+        return self.picture is not None and not self.picture.overlaps(box)
+
 
 def make_timeline(frames: Iterable[tuple[int, np.ndarray]], time_base: Fraction) -> Timeline:
     """The timeline of frames given as (time stamp, uint8 grey thumbnail (h, w)); holds a few thumbnails at a time."""

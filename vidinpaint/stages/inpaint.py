@@ -19,6 +19,7 @@ from vidinpaint.inpainters.interface import VideoInpainter, inpaint_frames
 from vidinpaint.numerics.channels import pixels_where
 from vidinpaint.numerics.laplace import interpolate_in_place
 from vidinpaint.numerics.resampling import block_means, repeated
+from vidinpaint.planning.timeline import Timeline
 from vidinpaint.propagation.detail import with_detail
 from vidinpaint.propagation.full_size_luma import luma_codes
 from vidinpaint.propagation.synthesise import InpaintImage, synthesise_remaining
@@ -82,6 +83,7 @@ class Inpaint(UsesInpainters):
         propagated: Canvas,
         flow: FlowPair,
         reference_frames: ReferenceSet,
+        timeline: Timeline,
     ) -> Canvas:
         if not propagated.unfilled.any():
             return self._with_motion(propagated, propagated, flow)
@@ -95,6 +97,7 @@ class Inpaint(UsesInpainters):
             return replace(propagated.synthesised(propagated.pixels), mismatch=propagated.mismatch)
         inpainted = np.count_nonzero(propagated.inpainted)
         many = np.count_nonzero(unknown) > (MIN_UNFILLED_THIN if is_thin else MIN_UNFILLED) * inpainted
+        many &= not timeline.in_bar(crop)  # reference frames would bring the picture into it
         owned = clip.cut(window.start, window.stop)
         synthesise = image_synthesis(self.method, self.options, self.detail, self.curation)
         references = reference_frames if many else None

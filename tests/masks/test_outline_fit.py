@@ -40,24 +40,8 @@ def test_imposed_masks_hold_no_object(paint: str) -> None:
     assert outline_fit(list(frames), list(masks), moving=True) == MaskFit()
 
 
-def with_contact_shadow(frames: np.ndarray, margin: int) -> list[np.ndarray]:
-    """The frames, with a dark band from the disc to 4 pixels under the masks that have this margin."""
-    shadow = np.zeros((T, H, W), bool)
-    for t in range(T):
-        shadow[t, 90 : 95 + margin, 44 + 4 * t : 76 + 4 * t] = True
-    return list(np.where(shadow[..., None], np.float32(0.1) * frames, frames))
-
-
-def test_a_wide_margin_is_generous_unless_it_ends_in_a_deep_shadow() -> None:
-    frames, masks = with_object(0.5), list(discs(36))
-    assert outline_fit(list(frames), masks, moving=True) == MaskFit(generous=True)
-    assert outline_fit(with_contact_shadow(frames, 6), masks, moving=True) == MaskFit(follows=True)
-
-
-def test_a_very_wide_margin_that_ends_in_a_deep_shadow_is_recognised() -> None:
-    frames, masks = with_contact_shadow(with_object(0.5), 18), list(discs(48))
-    assert margin_width(frames, masks) is None
-    assert outline_fit(frames, masks, moving=True) == MaskFit(follows=True)
+def test_a_wide_margin_is_generous() -> None:
+    assert outline_fit(list(with_object(0.5)), list(discs(36)), moving=True) == MaskFit(generous=True)
 
 
 def test_blocks_do_not_mix_paint_into_the_pixels_beside_it() -> None:

@@ -8,7 +8,7 @@ import numpy as np
 import pytest
 
 import vidinpaint
-from tests.scenes import pan
+from tests.scenes import pan, texture
 
 T, H, W = 8, 120, 160
 
@@ -89,6 +89,25 @@ def test_a_shadow_goes_beside_a_narrow_margin_and_a_deep_one_beside_any(margin: 
     outside = changed(frames, masks)
     assert outside[shadow].mean() > 0.8 if goes else not outside.any()
     assert not outside[:, :170].any()  # the masks themselves are not widened
+
+
+@pytest.mark.parametrize("inside", ["an object", "the ground", "paint", "noise"])
+def test_a_deep_shadow_in_which_a_rough_box_ends_goes_only_with_an_object(inside: str) -> None:
+    count, height, width = 12, 200, 320
+    frames = pan(count, height, width, 2.0) * np.float32(0.4) + np.float32(0.5)
+    masks, shadow = np.zeros((2, count, height, width), bool)
+    rows, columns = np.mgrid[:80, :80]
+    diamond = abs(rows - 40) + abs(columns - 40) < 52
+    for t in range(count):
+        box = np.s_[t, 40:120, 60 + 6 * t : 140 + 6 * t]
+        masks[box] = shadow[t, 110:130, 75 + 6 * t : 125 + 6 * t] = True
+        frames[t][shadow[t]] *= 0.25
+        if inside == "an object":
+            frames[box][diamond] = texture(80, 80, seed=2)[diamond]
+    if inside in ("paint", "noise"):
+        frames[masks] = np.random.default_rng(0).random(frames.shape)[masks] * (inside == "noise")
+    outside = changed(np.rint(frames * 255).astype(np.uint8), masks)
+    assert outside[shadow & ~masks].mean() > 0.8 if inside == "an object" else not outside.any()
 
 
 def test_black_bars_change_nothing_about_the_shadow() -> None:

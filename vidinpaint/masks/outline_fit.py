@@ -1,7 +1,6 @@
 """`outline_fit`: whether masks outline an object, and how much has to go with them so that nothing of it is left."""
 
 from vidinpaint.masks.border import Frames
-from vidinpaint.masks.contact_shadow import end_in_shadow
 from vidinpaint.masks.fit import MaskFit
 from vidinpaint.masks.fringe import fringe_width
 from vidinpaint.masks.margin import margin_width
@@ -18,7 +17,7 @@ WIDE_MARGIN = 0.011  # of the shorter side: whoever has drawn a wider one has sa
 def outline_fit(frames: Frames, masks: Frames, moving: bool) -> MaskFit:
     """Its `follows`, `rim` and `generous`.
 
-    frames  float32 (H, W, 3) in [0, 1], upright, and their masks bool (H, W), True = inpaint
+    frames  float32 (H, W, 3) in [0, 1], and their masks bool (H, W), True = inpaint
     moving  whether the masks move
     """
     if not frames:
@@ -33,11 +32,9 @@ def outline_fit(frames: Frames, masks: Frames, moving: bool) -> MaskFit:
         return MaskFit(follows=True, rim=fringe + more)
     margin = margin_width(frames, masks, block)
     if margin is None:
-        if side >= LINES and (fringe := fringe_width(frames, masks, 2 * block)):  # of what is thin, or blurred
-            return MaskFit(follows=True, rim=fringe + more)
-        # a margin beyond the reach of the first measurement
-        return MaskFit(follows=end_in_shadow(frames, masks) and (margin_width(frames, masks, 2 * block) or 0) > 0)
+        fringe = fringe_width(frames, masks, 2 * block) if side >= LINES else 0  # of what is thin, or blurred
+        return MaskFit(follows=True, rim=fringe + more) if fringe else MaskFit()
     if margin <= 0:
         return MaskFit(follows=True, rim=LEAST_FRINGE * block + more - margin)
-    generous = margin > WIDE_MARGIN * side and not end_in_shadow(frames, masks)
+    generous = margin > WIDE_MARGIN * side
     return MaskFit(follows=not generous, generous=generous)

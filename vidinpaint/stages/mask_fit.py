@@ -12,11 +12,13 @@ from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box
 from vidinpaint.flow.dis import Dis
 from vidinpaint.masks.carrying import ReadGrey
+from vidinpaint.masks.contact_shadow import end_in_shadow
 from vidinpaint.masks.fit import MaskFit
 from vidinpaint.masks.growing import grown
 from vidinpaint.masks.late import MOST_LATE, TimelyMasks, lateness
 from vidinpaint.masks.masks import Masks
 from vidinpaint.masks.missing import MissingMasks, ReadFrames, missing_ranges
+from vidinpaint.masks.moving_object import hold_moving_object
 from vidinpaint.masks.outline_fit import outline_fit
 from vidinpaint.masks.specs import MaskSpec
 from vidinpaint.masks.unsteady import SteadyMasks, is_unsteady
@@ -62,8 +64,7 @@ class MeasureFit(Settings):
         if self.on and (not given_masks.grown or _move(given_masks)):
             outlines = replace(fit, missing=())  # masks that are made up are wider
             drawn = _completed(reader, timeline, given_masks.as_drawn(), outlines)
-            chosen = _chosen(given_masks, range(len(given_masks)))  # or all masks would be completed
-            outline = outline_fit(*_sample(reader, timeline, drawn, chosen), _move(given_masks))
+            outline = _outline(reader, timeline, given_masks, drawn)
             follows = outline.follows or fit.unsteady or bool(fit.late)
             fit = replace(fit, follows=follows, rim=outline.rim, generous=outline.generous)
         if self.tracked and _move(given_masks):
@@ -93,6 +94,17 @@ def _faults(masks: Masks, timeline: Timeline, grey: ReadGrey) -> MaskFit:
         unsteady=is_unsteady(masks, chosen(1), grey, Dis().between),
         late=lateness(masks, chosen(MOST_LATE), grey),
     )
+
+
+def _outline(reader: Reader, timeline: Timeline, given: Masks, drawn: Masks) -> MaskFit:
+    """As `outline_fit`; but an object's deep shadow in which the masks end goes with it, however rough they are."""
+    chosen, moving = _chosen(given, range(len(given))), _move(given)  # of those given, or all would be completed
+    sample = _sample(reader, timeline, drawn, chosen)
+    fit = outline_fit(*sample, moving)
+    if fit.follows or not (moving and end_in_shadow(*sample)):
+        return fit
+    pairs, grey = _chosen(given, range(len(given) - 1)), ClipFrames(reader, timeline.pts).grey
+    return MaskFit(follows=fit.generous or hold_moving_object(drawn, pairs, grey, Dis().between))
 
 
 def _chosen(masks: Masks, frames: Sequence[int]) -> list[int]:

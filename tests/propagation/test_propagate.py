@@ -54,6 +54,18 @@ def test_what_is_near_is_followed_though_it_gets_faster_as_the_camera_turns() ->
     assert found.position[k, 0] == pytest.approx([245.7, 1], abs=0.1)
 
 
+@pytest.mark.parametrize(("whole_picture", "source"), [(True, 3), (False, -1)])
+def test_a_jerk_ends_a_trace_unless_the_whole_picture_rolls_with_it(whole_picture: bool, source: int) -> None:
+    masks, flow = np.zeros((4, 200, 200), bool), uniform_flow(4, 200, 200, 0.0)
+    masks[:3, 90:110, 160:190] = True
+    y, x = np.mgrid[-100:100, -100:100]
+    flow.forward[1] = 0.06 * np.dstack([-y, x]) * (whole_picture | masks[0])[..., None]
+    mask_pixels = MaskPixels.of(masks)
+    pixels, index = np.zeros((4, 200, 200, 3), np.float32), mask_pixels.index_map(masks.shape)
+    found = find_candidates(pixels, masks, mask_pixels, index, flow, 1.0)
+    assert found.frame[index[0, 100, 175], 0] == source
+
+
 def test_weights_by_hand() -> None:
     masks = np.zeros((3, 2, 4), bool)
     masks[1, 0, 1] = True

@@ -122,6 +122,18 @@ class FlowPair:
         """`camera_motion` of both ways."""
         return camera_motion(self.forward), camera_motion(self.backward)
 
+    @cached_property
+    def shake(self) -> np.ndarray:
+        """float32 (T - 1,), pixels per frame: by how much motion relative to the camera differs in most of the picture.
+
+        From that of the pair before or after; as when the camera rolls, or zooms, in jerks.
+        """
+        relative = self.forward[:, :: 2 * GRID, :: 2 * GRID] - self.camera[0][:, None, None]
+        changes = np.zeros(len(relative) + 1, np.float32)
+        for t in range(1, len(relative)):
+            changes[t] = np.median(np.linalg.norm(relative[t] - relative[t - 1], axis=2))
+        return np.asarray(np.maximum(changes[:-1], changes[1:]))
+
     @property
     def forward_ok(self) -> np.ndarray:
         """bool (T - 1, H, W): where `forward` is consistent."""

@@ -22,6 +22,7 @@ MAX_ACCELERATION = 3.0
 """Pixels per frame by which motion relative to the camera may change from one frame to the next: where a point that
 rests starts to move, something that moves has covered it."""
 PARALLAX = 0.25  # of the speed of the camera, where that is more: what is near moves faster than what is far
+SHAKES = 3.0  # times `FlowPair.shake`, where that is more: the corners of a picture roll faster than most of it
 TOGETHER = 0.5  # pixels by which neighbours may move apart on the way to a source and still lead to one place
 AT_ONCE = 20_000  # pixels of a frame that are worth a thread of their own
 HALF = np.float32(0.5)
@@ -93,7 +94,7 @@ def find_candidates(
         (flow.forward, flow.backward),
         (flow.forward_error, flow.backward_error),
         camera,
-        (_allowed(camera[0]), _allowed(camera[1])),
+        (_allowed(camera[0], flow.shake), _allowed(camera[1], flow.shake)),
         flow.step,
         np.float32(threshold),
     )
@@ -112,9 +113,9 @@ def find_candidates(
     return candidates
 
 
-def _allowed(camera: np.ndarray) -> np.ndarray:
+def _allowed(camera: np.ndarray, shake: np.ndarray) -> np.ndarray:
     speed = np.sqrt(camera[:, 0] ** 2 + camera[:, 1] ** 2)
-    return np.asarray(np.maximum(MAX_ACCELERATION, PARALLAX * speed), np.float32)
+    return np.asarray(np.maximum(np.maximum(MAX_ACCELERATION, PARALLAX * speed), SHAKES * shake), np.float32)
 
 
 @kernel

@@ -50,13 +50,15 @@ def test_there_is_no_gain(why: str) -> None:
     assert shadow_gain(GROUND * soft(shadows, (gain, gain, gain)), masks, AT_REST, REACH) is None
 
 
-def test_a_soft_shadow_around_a_black_one_is_no_gain() -> None:
+@pytest.mark.parametrize("haze", [0.0, 0.6])
+def test_a_soft_shadow_around_a_black_one_is_no_gain(haze: float) -> None:
     """As under a car: that is found by comparing frames, and inpainted."""
     masks = ellipses(40, 50, [14] * T, 16)
     frames = GROUND * soft(STEADY, (0.6, 0.6, 0.6))
-    assert shadow_gain(frames, masks, AT_REST, REACH) is not None
+    frames[:, :4] = 0
+    assert shadow_gain(frames + np.float32(haze), masks, AT_REST, REACH) is not None
     frames[dilate(masks, 2)] *= 0.1
-    assert shadow_gain(frames, masks, AT_REST, REACH) is None
+    assert shadow_gain(frames + np.float32(haze), masks, AT_REST, REACH) is None
 
 
 def test_inpainted_pixels_are_kept_where_they_show_the_ground() -> None:

@@ -8,6 +8,7 @@ import numpy as np
 
 from vidinpaint.masks.border import Frames
 from vidinpaint.numerics.channels import channel_mean
+from vidinpaint.numerics.lower_parts import HALF, lower_parts
 
 BELOW, GROUND = 2, 0.1  # pixels under a mask that are judged; how far the ground is looked at, of the shorter side
 LIT = 0.75  # quantile of the brightness of that ground
@@ -25,9 +26,9 @@ def end_in_shadow(frames: Frames, masks: Frames) -> bool:
 
 def _dark_share(frame: np.ndarray, mask: np.ndarray) -> float:
     """Of the columns in which the mask ends below its middle."""
-    height, rows, columns = len(mask), np.flatnonzero(mask.any(1)), np.flatnonzero(mask.any(0))
+    height, columns = len(mask), np.flatnonzero(mask.any(0))
     lowest = height - 1 - mask[::-1, columns].argmax(0)
-    judged = (2 * lowest > rows[0] + rows[-1]) & (lowest + 2 * BELOW < height)
+    judged = lower_parts(mask, HALF)[lowest, columns] & (lowest + 2 * BELOW < height)
     if not judged.any():
         return 0.0
     below = lowest[judged, None] + BELOW + np.arange(max(1, round(GROUND * min(mask.shape))))

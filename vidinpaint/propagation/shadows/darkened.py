@@ -15,6 +15,7 @@ import numpy as np
 
 from vidinpaint.numerics.channels import channel_max, channel_mean
 from vidinpaint.numerics.kernels import kernel, read_only
+from vidinpaint.numerics.lower_parts import HALF, QUARTER, lower_parts
 from vidinpaint.numerics.median import median
 from vidinpaint.numerics.morphology import bounding_box, dilate, parts_at
 from vidinpaint.numerics.resampling import block_means
@@ -111,8 +112,7 @@ def _continued(
     if not (usual and mask.any()):
         return np.zeros_like(mask)
     as_dark = (brightness > AS_DARK[0] * usual) & (brightness < AS_DARK[1] * usual)
-    known = shadow & as_dark
-    known[: lowest_quarter(mask)] = False
+    known = shadow & as_dark & lower_parts(mask, QUARTER)
     return parts_at(known, as_dark & unseen & dilate(known, UNDER))
 
 
@@ -155,12 +155,10 @@ def lying_under(things: np.ndarray, mask: np.ndarray) -> np.ndarray:
 
     Ground that is nearer than the rest, such as a ramp, seems to pass by: with the object's shadow on it.
     """
-    box = bounding_box(mask)
-    if not (box and things.any()):
-        return np.zeros_like(mask)
-    rows = np.arange(len(mask))[:, None]
+    if not things.any():
+        return things
     underside = _underside(mask, CONTACT) & ~mask
-    return things & parts_at(things & underside, things) & ~parts_at(things & (rows < box.y + box.height // 2), things)
+    return things & parts_at(things & underside, things) & ~parts_at(things & ~lower_parts(mask, HALF), things)
 
 
 def _in_contact(mask: np.ndarray) -> np.ndarray:
@@ -175,15 +173,7 @@ def _below(mask: np.ndarray, pixels: int = UNDER) -> np.ndarray:
 
 def _underside(mask: np.ndarray, pixels: int) -> np.ndarray:
     """bool (H, W): the lowest quarter of a mask, and so many pixels under it."""
-    underside = _below(mask, pixels)
-    underside[: lowest_quarter(mask) if mask.any() else 0] = False
-    return underside
-
-
-def lowest_quarter(mask: np.ndarray) -> int:
-    """The row at which the lowest quarter of a mask begins; bool (H, W), not empty."""
-    rows = np.flatnonzero(mask.any(1))
-    return int(rows[0] + 3 * rows[-1]) // 4
+    return np.asarray(_below(mask, pixels) & lower_parts(mask, QUARTER))
 
 
 def _umbra(brightness: np.ndarray, mask: np.ndarray) -> np.ndarray:
@@ -191,13 +181,12 @@ def _umbra(brightness: np.ndarray, mask: np.ndarray) -> np.ndarray:
     if not mask.any():
         return mask
     under, near = _below(mask) & ~mask, dilate(mask, UNDER, "square")
-    ground = dilate(near, UNDER, "square") & ~near
-    upper = slice(lowest_quarter(mask))
-    under[upper] = ground[upper] = False
+    low = lower_parts(mask, QUARTER)
+    ground = dilate(near, UNDER, "square") & ~near & low
     if not ground.any():
         return np.zeros_like(mask)
     most = min(MAX_UMBRA * brightness[~mask].mean(), MAX_UMBRA_TO_GROUND * median(brightness[ground]))
-    return np.asarray(under & (brightness < most))
+    return np.asarray(under & low & (brightness < most))
 
 
 def _gaps(mask: np.ndarray) -> np.ndarray:

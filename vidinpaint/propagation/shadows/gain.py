@@ -5,9 +5,9 @@ from functools import partial
 import numpy as np
 
 from vidinpaint.numerics.channels import channel_mean
+from vidinpaint.numerics.lower_parts import QUARTER, lower_parts
 from vidinpaint.numerics.morphology import distance_outside
 from vidinpaint.numerics.threads import in_threads
-from vidinpaint.propagation.shadows.darkened import lowest_quarter
 from vidinpaint.propagation.shadows.ground_changes import ground_changes
 from vidinpaint.propagation.shadows.outline import outline_shadow
 from vidinpaint.propagation.shadows.steady import steady_shadow
@@ -15,6 +15,7 @@ from vidinpaint.propagation.shadows.steady import steady_shadow
 DARKEST, FAINTEST = 0.35, 0.88  # gain in the middle of a shadow; a darker one leaves too little of the ground
 NEAR, FAR, MIN_CONTACT = (0, 3), (8, 14), 0.6
 """Pixels from the masks. Where it stays darker than this near them, as under a car, the shadow is more than a gain."""
+BLACK, NOISE = 0.005, 0.03  # quantile of a frame that is its black, which haze and flat grading raise; added to both
 
 
 def shadow_gain(frames: np.ndarray, masks: np.ndarray, forward: np.ndarray, reach: int) -> np.ndarray | None:
@@ -44,8 +45,10 @@ def shadow_gain(frames: np.ndarray, masks: np.ndarray, forward: np.ndarray, reac
 
 
 def _contact(brightness: np.ndarray, mask: np.ndarray) -> float:
-    """The brightness (H, W) right beside the lowest quarter of a mask, relative to that farther away."""
-    distance = distance_outside(~mask)
-    distance[: lowest_quarter(mask)] = 0
+    """The brightness (H, W) right beside the lowest quarter of a mask, relative to that farther away; over black."""
+    distance = distance_outside(~mask) * lower_parts(mask, QUARTER)
     near, far = (brightness[(distance > least) & (distance <= most)] for least, most in (NEAR, FAR))
-    return float(np.quantile(near, 0.25) / max(np.quantile(far, 0.25), 1e-3)) if len(near) and len(far) else 1.0
+    if not (len(near) and len(far)):
+        return 1.0
+    black = np.quantile(brightness[~mask], BLACK) - NOISE
+    return float((np.quantile(near, 0.25) - black) / max(np.quantile(far, 0.25) - black, NOISE))

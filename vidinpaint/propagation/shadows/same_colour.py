@@ -11,10 +11,11 @@ import cv2
 import numpy as np
 
 from vidinpaint.numerics.channels import channel_max, channel_mean, channel_min
+from vidinpaint.numerics.lower_parts import QUARTER, lower_parts
 from vidinpaint.numerics.morphology import dilate, parts_at
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.propagation.shadows.along_masks import NEIGHBOURS
-from vidinpaint.propagation.shadows.darkened import BLACK, CONTACT, PENUMBRA, lowest_quarter
+from vidinpaint.propagation.shadows.darkened import BLACK, CONTACT, PENUMBRA
 
 MAX_GAIN = 0.8  # of the pixels from which the colours are taken; fainter shadows are too much like the ground
 MIN_SAMPLES = 100  # pixels, in all frames
@@ -76,17 +77,17 @@ def of_same_colour(frames: np.ndarray, background: np.ndarray, masks: np.ndarray
 
 def _core(frame: np.ndarray, mask: np.ndarray, colours: _Colours) -> np.ndarray:
     """bool (H, W): what has the colour of the shadow, from the lowest quarter of the mask downwards."""
-    core = np.zeros_like(mask)
-    if mask.any():
-        low = slice(lowest_quarter(mask), None)
-        core[low] = _amid(colours.is_shadow(frame[low]), colours.depth(frame[low]) < 1, mask[low])
+    core, low = np.zeros_like(mask), lower_parts(mask, QUARTER)
+    if low.any():
+        rows = slice(max(0, int(low.any(1).argmax()) - 1), None)
+        core[rows] = _amid(colours.is_shadow(frame[rows]), colours.depth(frame[rows]) < 1, mask[rows], low[rows])
     return core
 
 
-def _amid(dark: np.ndarray, ground: np.ndarray, mask: np.ndarray) -> np.ndarray:
-    """The parts of what is dark that touch the mask and have ground around them; all bool (H, W)."""
+def _amid(dark: np.ndarray, ground: np.ndarray, mask: np.ndarray, low: np.ndarray) -> np.ndarray:
+    """The parts of what is dark that touch the mask, stay low and have ground around them; all bool (H, W)."""
     dark = parts_at(dilate(mask, CONTACT), dark) & dark & ~mask
-    dark &= ~parts_at(dark & (np.arange(len(dark)) == 0)[:, None], dark)  # what goes on upwards is a wall
+    dark &= ~parts_at(dark & ~low, dark)  # what goes on upwards is a wall
     near = dilate(dark, BORDER)
     count, label = cv2.connectedComponents(dilate(near, BORDER).view(np.uint8))
     around = (label > 0) & ~near & ~mask

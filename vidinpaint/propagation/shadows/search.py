@@ -5,6 +5,7 @@ import numpy as np
 from vidinpaint.flow.estimate import background_flow, flow_around, passing_by
 from vidinpaint.flow.masked_dis import MaskedDis
 from vidinpaint.numerics.channels import pixels_where
+from vidinpaint.numerics.lower_parts import HALF, lower_parts
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import frame_by_frame, in_threads
 from vidinpaint.propagation.propagate import STRICT, propagate_once
@@ -33,7 +34,7 @@ def find_shadows(
     The other parameters are those of `ShadowSearch`.
     """
     found, compared, gain = np.zeros_like(masks), np.zeros_like(masks), None
-    searched = _lower_parts(masks) if ground_only and not tracked else np.ones_like(masks)
+    searched = _lower_halves(masks) if ground_only and not tracked else np.ones_like(masks)
     around = flow_around(FLOW, frames, masks)
     passing = passing_by(around, masks)
     others = apart(passing, masks)  # the rest is the object's own shadow
@@ -56,7 +57,7 @@ def find_shadows(
         if has_shadow and gain is None:
             dark = shadows(frames, pixels, masks, seen, things.others(), found) & ~others
             dark |= of_same_colour(frames, pixels, masks, dark & seen)
-            found |= dark & _lower_parts(joined) if ground_only else dark
+            found |= dark & _lower_halves(joined) if ground_only else dark
         if tracked:
             found |= things.missed_parts() & ~passing & ~others
         far = found & ~dilate(joined, reach * 3 // 4)
@@ -73,11 +74,6 @@ def _blanked(frames: np.ndarray, hidden: np.ndarray) -> tuple[np.ndarray]:
     return (pixels_where(hidden, np.zeros_like(frames), frames),)
 
 
-def _lower_parts(masks: np.ndarray) -> np.ndarray:
-    """bool (T, H, W): in each frame, the rows from the middle of the mask downwards."""
-    lower = np.zeros_like(masks)
-    for part, mask in zip(lower, masks):
-        rows = np.flatnonzero(mask.any(1))
-        if len(rows):
-            part[(rows[0] + rows[-1]) // 2 :] = True
-    return lower
+def _lower_halves(masks: np.ndarray) -> np.ndarray:
+    """bool (T, H, W): in each frame, all from the middle of the objects downwards."""
+    return np.stack(in_threads(lambda mask: lower_parts(mask, HALF), masks))

@@ -9,10 +9,11 @@ import cv2
 import numpy as np
 
 from vidinpaint.numerics.channels import channel_max, channel_mean, channel_min
+from vidinpaint.numerics.lower_parts import QUARTER, lower_parts
 from vidinpaint.numerics.morphology import bounding_box, dilate, parts_at
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.propagation.shadows.along_masks import centres_of, neighbours
-from vidinpaint.propagation.shadows.darkened import BLACK, MAX_TINT, MIN_GAIN, PENUMBRA, lowest_quarter
+from vidinpaint.propagation.shadows.darkened import BLACK, MAX_TINT, MIN_GAIN, PENUMBRA
 
 THICKEST = np.ones((13, 1), np.uint8)  # what is darker than the pixels above and below it must fit into this
 MAX_GAIN = 0.88  # of a shadow against that ground
@@ -49,7 +50,7 @@ def _stubs(frame: np.ndarray, mask: np.ndarray, seen: np.ndarray, reach: int) ->
     frame, mask, seen = frame[region], mask[region], seen[region]
     brightness = np.where(mask, 0, channel_mean(frame))
     dark = (brightness < MAX_GAIN * cv2.morphologyEx(brightness, cv2.MORPH_CLOSE, THICKEST)) & ~mask
-    elsewhere = ~dilate(mask, reach - 1) | (np.arange(len(mask))[:, None] < lowest_quarter(mask))
+    elsewhere = ~dilate(mask, reach - 1) | ~lower_parts(mask, QUARTER)
     dark &= parts_at(dilate(mask, 1), dark) & ~parts_at(dark & elsewhere, dark)
     _, labels, stats, _ = cv2.connectedComponentsWithStats(dark.view(np.uint8))
     for label in 1 + np.flatnonzero(stats[1:, cv2.CC_STAT_AREA] >= MIN_PIXELS):

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass, replace
 from functools import cached_property
+from itertools import pairwise
 from typing import NamedTuple
 
 import numpy as np
@@ -11,6 +12,7 @@ from vidinpaint.core.window import Box
 NOT_FOLLOWED = np.float32(1e6)  # forward-backward error where no flow was estimated, or the picture is replaced
 CAMERA_RESTS = 0.02  # pixels per frame of `camera_motion` below which the camera is static
 GRID = 8  # pixels between the samples of which it is the median
+MAX_UNEXPLAINED = 0.3  # of a change of motion, in the median, if the camera has caused it
 _PER_PAIR = ("forward", "backward", "forward_error", "backward_error", "static")
 
 
@@ -20,6 +22,15 @@ def camera_motion(flow: np.ndarray) -> np.ndarray:
     count = samples[0, 0].size if len(flow) else 1
     ordered = np.sort(samples.reshape(-1, 2, count))  # several times faster than `np.median`
     return np.asarray((ordered[..., (count - 1) // 2] + ordered[..., count // 2]) / 2, np.float32)
+
+
+def _jerk(change: np.ndarray) -> float:
+    """Pixels per frame, in the median, by which a change of flow (h, w, 2) rolls or zooms; 0 unless all of it does."""
+    places = np.indices(change.shape[:2]).reshape(2, -1).T
+    places, own = places - places.mean(0), change.reshape(-1, 2) - change.mean((0, 1))
+    affine = places @ (places.T @ own / np.maximum(np.square(places).sum(0), 1)[:, None])  # x and y are orthogonal
+    jerk, left = (float(np.median(np.hypot(*each.T))) for each in (affine, own - affine))
+    return jerk if left < MAX_UNEXPLAINED * jerk else 0.0
 
 
 @dataclass(frozen=True)
@@ -124,15 +135,10 @@ class FlowPair:
 
     @cached_property
     def shake(self) -> np.ndarray:
-        """float32 (T - 1,), pixels per frame: by how much motion relative to the camera differs in most of the picture.
-
-        From that of the pair before or after; as when the camera rolls, or zooms, in jerks.
-        """
-        relative = self.forward[:, :: 2 * GRID, :: 2 * GRID] - self.camera[0][:, None, None]
-        changes = np.zeros(len(relative) + 1, np.float32)
-        for t in range(1, len(relative)):
-            changes[t] = np.median(np.linalg.norm(relative[t] - relative[t - 1], axis=2))
-        return np.asarray(np.maximum(changes[:-1], changes[1:]))
+        """float32 (T - 1,): the larger `_jerk` from the pair before, and to the pair after."""
+        samples, jerks = self.forward[:, :: 2 * GRID, :: 2 * GRID], np.zeros(len(self.forward) + 1, np.float32)
+        jerks[1:-1] = [_jerk(after - before) for before, after in pairwise(samples)]
+        return np.asarray(np.maximum(jerks[:-1], jerks[1:]))
 
     @property
     def forward_ok(self) -> np.ndarray:

@@ -5,17 +5,19 @@ a gain and an offset. Pixels propagated between such frames would show, and thei
 estimated between neighbouring frames and frames a few apart, the frames are levelled before anything is estimated on
 them, and inpainted pixels are restored to the exposure of their frame.
 
-Changes of light in only a part of the picture are left to `seams.py`.
+Around objects, so is the vignetting of the lens. Other changes in a part of the picture are left to `seams.py`.
 """
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 import cv2
 import numpy as np
 
+from vidinpaint.core.window import Box
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.propagation.exposure_change import Change, Motion, Thumbnail, change_between
+from vidinpaint.propagation.vignetting import flattening
 
 DISTANCES = (1, 3)
 """Frames between which changes are measured: neighbours, and far enough to see past a flash of two frames."""
@@ -35,10 +37,14 @@ class Levels:
     """The gain and offset that bring every frame to a common exposure: levelled = gain * pixel + offset.
 
     gain, offset  float32 (T, 3), per channel; exactly 1 and 0 for frames that already have that exposure
+    vignetting    its strength, see `vignetting_of`. Default: 0
+    flat          float32 (h, w, 3): the gain that undoes it after that, see `placed`. Default: None, none is applied
     """
 
     gain: np.ndarray
     offset: np.ndarray
+    vignetting: float = 0.0
+    flat: np.ndarray | None = None
 
     def __post_init__(self) -> None:
         if self.gain.shape != self.offset.shape or self.gain.shape[1:] != (3,):
@@ -51,7 +57,15 @@ class Levels:
 
     def cut(self, frames: slice) -> "Levels":
         """The levels of these frames only."""
-        return Levels(self.gain[frames], self.offset[frames])
+        return replace(self, gain=self.gain[frames], offset=self.offset[frames])
+
+    def placed(self, box: Box, frame: tuple[int, int], shape: tuple[int, ...]) -> "Levels":
+        """The levels of pictures (h, w) that show a box of frames of (width, height) pixels, with their vignetting."""
+        return replace(self, flat=flattening(self.vignetting, box, frame, shape)) if self.vignetting else self
+
+    def part(self, box: Box) -> "Levels":
+        """The levels of a box in those pictures."""
+        return self if self.flat is None else replace(self, flat=self.flat[box.slices])
 
     @property
     def changed(self) -> np.ndarray:
@@ -65,6 +79,8 @@ class Levels:
             frames[t] = cv2.transform(frames[t], np.column_stack([self.gain[t, :, None] * np.eye(3), self.offset[t]]))
 
         in_threads(level, self.changed)
+        if (flat := self.flat) is not None:
+            in_threads(lambda frame: np.multiply(frame, flat, out=frame), frames)
 
     def restore(self, frames: np.ndarray) -> None:
         """The reverse of `level`; colours are limited to [0, 1]."""
@@ -73,6 +89,8 @@ class Levels:
             line = np.column_stack([np.eye(3), -self.offset[t]]) / self.gain[t, :, None]
             np.clip(cv2.transform(frames[t], line), 0, 1, out=frames[t])
 
+        if (flat := self.flat) is not None:
+            in_threads(lambda frame: np.minimum(frame / flat, 1, out=frame), frames)
         in_threads(restore, self.changed)
 
 

@@ -23,7 +23,7 @@ class KeepOriginal:
         def read(t: int, box: Box) -> np.ndarray:
             frame, one = clip.frame(t), slice(t, t + 1)
             pixels = rgb_in_blocks(frame, box.in_pixels(window.block, crop), window.block, crop_mask[one, *box.slices])
-            exposure.cut(one).level(pixels)
+            exposure.cut(one).part(box).level(pixels)
             return np.asarray(pixels[0])
 
         return read

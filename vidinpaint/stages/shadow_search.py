@@ -1,7 +1,7 @@
 """`ShadowSearch`: finds what belongs to an object beside its masks, in windows and around reference frames alike."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import count, repeat
 from typing import NamedTuple
 
@@ -9,12 +9,15 @@ import cv2
 import numpy as np
 
 from vidinpaint.core.clip import Clip
+from vidinpaint.core.window import Box
+from vidinpaint.flow.dis import Dis
 from vidinpaint.numerics.channels import channel_min
 from vidinpaint.numerics.morphology import dilate, without_pinholes
 from vidinpaint.numerics.threads import in_threads, one_opencv_thread
 from vidinpaint.propagation.exposure import Levels
 from vidinpaint.propagation.shadows.search import find_shadows
 from vidinpaint.propagation.shadows.upright_picture import UprightPicture
+from vidinpaint.propagation.vignetting import vignetting_of
 from vidinpaint.stages.exposure import exposure_of, thumbnails_of
 from vidinpaint.video.pixels.colour import downscaled_rgb
 
@@ -90,8 +93,9 @@ class ShadowSearch:
                 small += in_threads(lambda one: downscaled_rgb(*one, picture.size), zip(repeat(clip), count(), masks))
                 thumbnails += thumbnails_of(clip, masks)
             frames, known = map(np.stack, zip(*small))
-            exposure, masks, reach = exposure_of(thumbnails), known < ALL_KNOWN, round(self.reach * picture.height)
-            exposure.level(frames)
+            exposure = replace(exposure_of(thumbnails), vignetting=vignetting_of(thumbnails, Dis().between))
+            masks, reach = known < ALL_KNOWN, round(self.reach * picture.height)
+            exposure.placed(Box(0, 0, *picture.size), picture.size, masks.shape[1:]).level(frames)
             upright = picture.seen(frames), picture.seen(masks)
             found, gain = find_shadows(*upright, reach, self.has_shadow, self.ground_only, self.tracked)
         found = picture.stored(found, False)

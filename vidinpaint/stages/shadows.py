@@ -95,10 +95,17 @@ class IncludeShadows:
 
 @dataclass(frozen=True)
 class MatchExposureOnce(MatchExposure):
-    """Measures how brightness and white balance change from frame to frame, unless the search for shadows has."""
+    """Measures how brightness and white balance change from frame to frame, unless the search for shadows has.
 
-    def __call__(self, clip: Clip, mask: np.ndarray, crop_mask: np.ndarray, shadows: Shadows) -> Levels:  # type: ignore[override]
-        return shadows.exposure if self.on and shadows.exposure else super().__call__(clip, mask, crop_mask)
+    That has measured the vignetting, too. Under other masks than those of objects, compensating it gained nothing.
+    """
+
+    def __call__(  # type: ignore[override]
+        self, clip: Clip, mask: np.ndarray, crop: Box, crop_mask: np.ndarray, shadows: Shadows
+    ) -> Levels:
+        if self.on and shadows.exposure:
+            return shadows.exposure.placed(crop, (clip.width, clip.height), crop_mask.shape[1:])
+        return super().__call__(clip, mask, crop_mask)
 
 
 @dataclass(frozen=True)

@@ -12,5 +12,5 @@ def test_slow_motion_counts_unless_the_mask_outlines_an_object(speed: float, out
     flow, background = np.zeros((2, 3, 60, 100, 2), np.float32)
     flow[:, 20:40, 20:90, 0] = speed
     masks = box_masks(3, 60, 100, (10, 20, 20, 20))
-    assert (reaching_out(flow, background, masks, np.zeros_like(masks), outlined) > 1) == counts
-    assert reaching_out(flow, background, masks, ~masks, outlined) == 0  # plain places do not count
+    assert (reaching_out(flow, background, masks, outlined) > 1) == counts
+    assert reaching_out(flow, background, masks, outlined, plain=~masks) == 0  # plain places do not count

@@ -31,7 +31,7 @@ from vidinpaint.numerics.threads import in_threads
 
 Guess = Callable[[np.ndarray, np.ndarray, np.ndarray, np.ndarray], np.ndarray]  # see `LearnedCompletion`
 MIN_MOTION = 0.05  # pixels per frame: less counts as no motion while the camera rests
-HARDLY_REACHING, MOST_REACHING = 0.18, 0.42
+HARDLY_REACHING, MOST_REACHING = 0.22, 0.45
 """Pixels that move by themselves beyond a mask's surroundings, per masked pixel. Up to the first, the mask hides all of
 an object, and what is behind it is likely to move with the background; from the second on, it hides a part of
 something."""
@@ -75,14 +75,19 @@ def first_flow(
     if still.all() or not masks.any():
         return _without_choice(_flow_pair(forward, backward, still))
     alone, reaching = None, np.inf
-    plain = plain_places(frames, masks) if follows else np.zeros_like(masks)
-    background = _planes(around, masks, plain) if follows or layers else []
+    background = _planes(around, masks) if follows or layers else []
     if layers and method.completes:
         region = disturbed_region(frames, masks, background[0], forward, outlined)
         if region is not None:
             return _without_choice(_in_layers(around, background, masks, region, follows))
     if follows:
-        reaching = reaching_out(forward, background[0], masks[:-1] & ~still[:, None, None], plain, outlined)
+        measured = masks[:-1] & ~still[:, None, None]
+        reaching = reaching_out(forward, background[0], measured, outlined)
+        if outlined and reaching >= HARDLY_REACHING:  # only then: a plain sky helps to tell how the horizon moves
+            plain = plain_places(frames, masks)
+            background.clear()  # large
+            background = _planes(around, masks, plain)
+            reaching = reaching_out(forward, background[0], measured, outlined, plain)
         if reaching < MOST_REACHING:
             passing = passing_things(forward, backward, background, masks, still)
             alone = _background_alone(around, background, masks, passing, method.completes)

@@ -135,7 +135,7 @@ class FlowPair:
 
     @cached_property
     def shake(self) -> np.ndarray:
-        """float32 (T - 1,): the larger `_jerk` from the pair before, and to the pair after."""
+        """float32 (T - 1,), pixels per frame: how far roll or zoom differ from those of the pair before or after."""
         samples, jerks = self.forward[:, :: 2 * GRID, :: 2 * GRID], np.zeros(len(self.forward) + 1, np.float32)
         jerks[1:-1] = [_jerk(after - before) for before, after in pairwise(samples)]
         return np.asarray(np.maximum(jerks[:-1], jerks[1:]))

@@ -15,7 +15,7 @@ WIDE_MARGIN = 0.011  # of the shorter side: whoever has drawn a wider one has sa
 
 
 def outline_fit(frames: Frames, masks: Frames, moving: bool) -> MaskFit:
-    """Its `follows`, `rim` and `generous`.
+    """The fit as far as single frames tell it: `follows`, `rim` and `generous`; none of them if there is no object.
 
     frames  float32 (H, W, 3) in [0, 1], and their masks bool (H, W), True = inpaint
     moving  whether the masks move

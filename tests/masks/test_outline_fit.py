@@ -5,10 +5,11 @@ import numpy as np
 import pytest
 
 from tests.masks.test_fringe import H, T, W, discs, with_object
-from tests.scenes import pan
+from tests.scenes import pan, texture
 from vidinpaint.masks.fit import MaskFit
 from vidinpaint.masks.fringe import fringe_width
 from vidinpaint.masks.margin import margin_width
+from vidinpaint.masks.matched_outline import outline_miss
 from vidinpaint.masks.outline_fit import outline_fit
 
 
@@ -54,3 +55,21 @@ def test_the_rim_of_what_moves_grows_with_the_frames() -> None:
     small, large = (outline_fit(*enlarged(with_object(0.5), discs(30), times), moving=True).rim for times in (4, 12))
     assert small
     assert large == pytest.approx(3 * small, rel=0.25)
+
+
+def _ragged() -> tuple[np.ndarray, np.ndarray]:
+    """A pan with a dark object of many limbs, and its masks."""
+    masks = np.repeat(cv2.GaussianBlur(texture(H, W, 5)[..., 0], (0, 0), 1.5)[None] > 0.55, T, 0) & discs(45)
+    weights = np.stack([cv2.GaussianBlur(mask.astype(np.float32), (0, 0), 0.5) for mask in masks])
+    return (0.4 + 0.6 * pan(T, H, W, 1.0)) * (1 - weights[..., None]), masks
+
+
+def test_masks_that_are_out_of_place_are_widened_by_that_much() -> None:
+    frames, masks = _ragged()
+    shifted = np.roll(masks, 3, axis=2)
+    assert outline_miss(list(frames), list(shifted)) == 3
+    assert outline_fit(list(frames), list(shifted), moving=True).rim > 3
+
+
+def test_the_outline_of_imposed_masks_matches_nothing() -> None:
+    assert outline_miss(list(pan(T, H, W, 1.0)), list(_ragged()[1])) is None

@@ -5,8 +5,7 @@ of the object runs along the border of the mask, so that the frame changes more 
 generous masks, or masks placed anywhere, both changes are alike (ratios of 0.6 to 1.5 in the development clips, 2.4 in
 the first pixel around tight outlines of people). Second, the colour of the pixel beside the border lies between those
 inside and outside, which it does not beside a box of uniform colour. Third, the first measure holds all around
-the mask, also if strong and faint edges count alike: one strong line of the scene may run along a mask by chance. Only
-here and in `margin.py` are the pixels under a mask read.
+the mask, also if strong and faint edges count alike: one strong line of the scene may run along a mask by chance.
 """
 
 import numpy as np
@@ -43,6 +42,12 @@ def fringe_width(frames: Frames, masks: np.ndarray | Frames, block: int = 1) -> 
     width = MAX_WIDTH if edges.all() else int(np.argmin(edges))
     all_around = _ratio(*gradients[2:])[0] > MIN_ALL_AROUND
     return block * (width + 1) if width and all_around and mixture[0] > MIN_MIXTURE * mixture[1] else 0
+
+
+def mixes_across_border(frames: Frames, masks: Frames, block: int) -> bool:
+    """Whether the second measure holds, as it does not around an area that was painted over; see `fringe_width`."""
+    measured = summed(lambda border: (border.mixture(),), frames, masks, block)
+    return bool(measured and measured[0][0] > MIN_MIXTURE * measured[0][1])
 
 
 def _ratio(across: np.ndarray, along: np.ndarray) -> np.ndarray:

@@ -2,8 +2,9 @@
 
 from vidinpaint.masks.border import Frames
 from vidinpaint.masks.fit import MaskFit
-from vidinpaint.masks.fringe import fringe_width
+from vidinpaint.masks.fringe import fringe_width, mixes_across_border
 from vidinpaint.masks.margin import margin_width
+from vidinpaint.masks.matched_outline import outline_miss
 
 MORE = 2  # pixels beyond the measured fringe: masks are not equally tight everywhere
 MORE_MOVING, MOST = 0.012, 8
@@ -32,8 +33,12 @@ def outline_fit(frames: Frames, masks: Frames, moving: bool) -> MaskFit:
         return MaskFit(follows=True, rim=fringe + more)
     margin = margin_width(frames, masks, block)
     if margin is None:
-        fringe = fringe_width(frames, masks, 2 * block) if side >= LINES else 0  # of what is thin, or blurred
-        return MaskFit(follows=True, rim=fringe + more) if fringe else MaskFit()
+        if side >= LINES and (fringe := fringe_width(frames, masks, 2 * block)):  # of what is thin, or blurred
+            return MaskFit(follows=True, rim=fringe + more)
+        miss = outline_miss(frames, masks)
+        if miss is None or not mixes_across_border(frames, masks, block):
+            return MaskFit()
+        margin = -miss
     if margin <= 0:
         return MaskFit(follows=True, rim=LEAST_FRINGE * block + more - margin)
     generous = margin > WIDE_MARGIN * side

@@ -17,7 +17,7 @@ from typing import Any, NamedTuple
 from unittest.mock import patch
 
 import numpy as np
-from cases import clip_paths, load_clip, masks_of, shared_folder
+from cases import BLIND, clip_paths, load_clip, masks_of, shared_folder
 from objects import EVERY, FRAMES, OBJECTS, Scene, scene
 from tqdm import tqdm
 
@@ -109,7 +109,7 @@ def measure(step: Step, truth: np.ndarray, case: Scene) -> tuple[float, float]:
     with ExitStack() as stack:
         if step.function:
             stack.enter_context(patch(step.function, step.instead))
-        result = vidinpaint.inpaint(case.given, case.masks, settings=["check.retries=false", *step.settings])
+        result = vidinpaint.inpaint(case.given, case.masks, settings=["check.retries=false", BLIND, *step.settings])
     metrics = evaluate(result[::EVERY], truth[::EVERY], case.covered[::EVERY], [DeepFeatureDistance()])
     return round(metrics.psnr_masked or 0.0, 2), round(metrics.deep_feature_distance or 0.0, 4)
 

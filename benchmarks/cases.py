@@ -12,6 +12,7 @@ from vidinpaint.video.pixels.colour import rgb_from_planes
 from vidinpaint.video.readers import open_reader
 
 WIDTH, HEIGHT = 432, 240
+BLIND = "overlays.keep=false"  # under an imposed mask lies the truth: a logo there must not be kept
 
 
 def shared_folder(path: str) -> Path:

@@ -18,7 +18,7 @@ from pathlib import Path
 
 import cv2
 import numpy as np
-from cases import load_clip, masks_of, shared_folder
+from cases import BLIND, load_clip, masks_of, shared_folder
 from quality import telea
 from tqdm import tqdm
 
@@ -152,7 +152,7 @@ def measure_ours(shared: Path, clips: list[Path]) -> list[dict]:
                 source.mkdir()
                 for number, frame in enumerate(frames):
                     cv2.imwrite(str(source / f"{number:04d}.png"), frame[..., ::-1])
-                report = vidinpaint.inpaint(source, masks, output)
+                report = vidinpaint.inpaint(source, masks, output, settings=[BLIND])
                 result = load_clip(output, len(frames))
             for check in report.checks:
                 compared = range(check["start"], check["stop"], COMPARED_FRAMES)

@@ -19,7 +19,7 @@ from pathlib import Path
 
 import cv2
 import numpy as np
-from cases import clip_paths, load_clip, load_prototype, masks_of, scaled_masks, shared_folder
+from cases import BLIND, clip_paths, load_clip, load_prototype, masks_of, scaled_masks, shared_folder
 from contact_sheet import contact_sheet
 from tqdm import tqdm
 
@@ -99,7 +99,7 @@ def main() -> None:
     first_script = load_prototype(shared)
 
     def ours(frames: np.ndarray, masks: np.ndarray) -> np.ndarray:
-        return vidinpaint.inpaint(frames, masks, config=options.config, settings=options.set)
+        return vidinpaint.inpaint(frames, masks, config=options.config, settings=[BLIND, *options.set])
 
     def first(frames: np.ndarray, masks: np.ndarray) -> np.ndarray:
         return np.asarray(first_script.run(frames[..., ::-1].copy(), masks)[..., ::-1])

@@ -12,6 +12,7 @@ import argparse
 import json
 import tempfile
 from collections.abc import Callable
+from itertools import product
 from pathlib import Path
 
 import av
@@ -77,11 +78,21 @@ def compressed(frames: np.ndarray) -> np.ndarray:
         return load_clip(path, len(frames))
 
 
+def captioned(frames: np.ndarray) -> np.ndarray:
+    """White letters with a black edge, at the height of the objects' feet."""
+    written = frames.copy()
+    for frame, (level, thickness) in product(written, ((0, 3), (255, 1))):
+        cv2.putText(frame, "This caption stays where it is", (70, 188), 0, 0.6, (level,) * 3, thickness, cv2.LINE_AA)
+    return written
+
+
 VARIATIONS: dict[str, tuple[Change, Change]] = {
     "masks 4 pixels wider": (same, lambda masks: dilate(masks, 4)),
     "masks 8 pixels wider": (same, lambda masks: dilate(masks, 8)),
     "polygons": (same, hulls),
     "specks in the masks": (same, with_specks),
+    "masks 2 pixels out of place": (same, lambda masks: np.roll(masks, (1, 2), (1, 2))),
+    "a caption": (captioned, same),
     "black bars": (between_bars, between_bars),
     "a camera that shakes and rolls": (shaken, shaken),
     "haze": (hazy, same),

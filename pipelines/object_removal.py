@@ -2,23 +2,27 @@
 
 from vidinpaint.core.graph import Graph
 from vidinpaint.stages.check import Check
+from vidinpaint.stages.composite import Composite
+from vidinpaint.stages.crop import CropFrames
 from vidinpaint.stages.decode import Decode
 from vidinpaint.stages.detect import Detect
+from vidinpaint.stages.encode import Encode
 from vidinpaint.stages.exposure import CompensateExposure, RestoreExposure
 from vidinpaint.stages.finish import Finish
 from vidinpaint.stages.flicker import ReduceFlicker
 from vidinpaint.stages.flow import EstimateFlowInLayers
 from vidinpaint.stages.inpaint import Inpaint
+from vidinpaint.stages.join import JoinWindows, KeepBeginning
 from vidinpaint.stages.mask import OpenMasks, ReadMask
 from vidinpaint.stages.mask_fit import FitMasks, MeasureFit
 from vidinpaint.stages.original import KeepOriginal
+from vidinpaint.stages.overlays import CropMaskAndOverlays, CropOverlays, FindOverlays, RestoreOverlays
 from vidinpaint.stages.plan import MakePlanWithBlocks
 from vidinpaint.stages.propagate import Propagate
 from vidinpaint.stages.reference_frames import CompleteWithoutShadows
 from vidinpaint.stages.replaced_surroundings import MeetSurroundings
 from vidinpaint.stages.resting import FindMoving, PropagateAtRest
 from vidinpaint.stages.scan import Scan
-from vidinpaint.stages.sequences import CROP, JOIN_AND_WRITE
 from vidinpaint.stages.shadows import ChooseShadows, FindShadows, IncludeShadows, LiftShadow, MatchExposureOnce
 from vidinpaint.stages.thin_parts import WeighThinParts
 from vidinpaint.stages.things_behind import ShowThingsBehind
@@ -30,13 +34,16 @@ graph = Graph(
     mask_fit=MeasureFit(),
     masks=FitMasks(),
     plan=MakePlanWithBlocks(),
+    overlays=FindOverlays(),
     shadow_search=ChooseShadows(),
     reference_frames=CompleteWithoutShadows(),
     clip=Decode(),
     object_mask=ReadMask(),
     shadows=FindShadows(),
     mask=IncludeShadows(),
-    **CROP,
+    covered=CropOverlays(),
+    crop_mask=CropMaskAndOverlays(),
+    frames=CropFrames(),
     exposure=MatchExposureOnce(),
     original=KeepOriginal(),
     compensated=CompensateExposure(),
@@ -53,5 +60,9 @@ graph = Graph(
     with_grain=Finish(),
     finished=LiftShadow(),
     checked=Check(),
-    **JOIN_AND_WRITE,
+    beginning=KeepBeginning(),
+    composited=Composite(),
+    joined=JoinWindows(),
+    result=RestoreOverlays(),
+    segment=Encode(),
 )

@@ -92,6 +92,8 @@ class CompleteReferenceFrames(UsesInpainters):
                 hidden = _with_shadows(search, reader, masks, plan, shot, selected)
             else:
                 hidden = np.concatenate([masks.read(index, index + 1) for index in selected])
+            if search:
+                hidden = hidden | np.concatenate([search.overlays.covered(index, index + 1) for index in selected])
             frames = _shot_frames(clips, hidden, passing)
             return [*frames, *self._plate_frames(reader, plan, shot, frames[0])]
 

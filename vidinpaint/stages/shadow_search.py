@@ -12,8 +12,10 @@ from vidinpaint.core.clip import Clip
 from vidinpaint.core.window import Box
 from vidinpaint.flow.dis import Dis
 from vidinpaint.numerics.channels import channel_min
+from vidinpaint.numerics.laplace import interpolate_in_place
 from vidinpaint.numerics.morphology import dilate, without_pinholes
 from vidinpaint.numerics.threads import in_threads, one_opencv_thread
+from vidinpaint.overlays.of_clip import Overlays
 from vidinpaint.propagation.exposure import Levels
 from vidinpaint.propagation.shadows.search import find_shadows
 from vidinpaint.propagation.shadows.upright_picture import UprightPicture
@@ -71,6 +73,7 @@ class ShadowSearch:
     reach        of one round, relative to the height of the picture
     has_shadow   whether any are looked for; ground_only: whether only beside the lower half of the masks
     tracked      whether the masks may have missed parts of the object
+    overlays     which are no shadows, and may hide a part of one
     """
 
     picture: UprightPicture
@@ -78,6 +81,7 @@ class ShadowSearch:
     has_shadow: bool
     ground_only: bool
     tracked: bool
+    overlays: Overlays
 
     @property
     def is_on(self) -> bool:
@@ -96,7 +100,9 @@ class ShadowSearch:
             exposure = replace(exposure_of(thumbnails), vignetting=vignetting_of(thumbnails, Dis().between))
             masks, reach = known < ALL_KNOWN, round(self.reach * picture.height)
             exposure.placed(Box(0, 0, *picture.size), picture.size, masks.shape[1:]).level(frames)
-            upright = picture.seen(frames), picture.seen(masks)
+            covered = self.overlays.covered(firsts[0], firsts[0] + len(frames), picture.size)
+            interpolate_in_place(frames, covered)
+            upright = picture.seen(frames), picture.seen(masks), picture.seen(covered)
             found, gain = find_shadows(*upright, reach, self.has_shadow, self.ground_only, self.tracked)
         found = picture.stored(found, False)
         if gain is None:

@@ -16,6 +16,7 @@ from vidinpaint.masks.masks import Masks
 from vidinpaint.numerics.channels import per_channel
 from vidinpaint.numerics.resampling import block_any, repeated
 from vidinpaint.numerics.threads import in_threads
+from vidinpaint.overlays.of_clip import Overlays
 from vidinpaint.planning.timeline import Timeline
 from vidinpaint.propagation.exposure import Levels
 from vidinpaint.propagation.full_size_luma import luma_codes
@@ -52,11 +53,11 @@ class ChooseShadows(Settings):
     name: ClassVar[str] = "shadows"
     phase: ClassVar[Phase] = "plan"
 
-    def __call__(self, reader: Reader, timeline: Timeline, mask_fit: MaskFit) -> ShadowSearch:
+    def __call__(self, reader: Reader, timeline: Timeline, mask_fit: MaskFit, overlays: Overlays) -> ShadowSearch:
         has_shadow = mask_fit.follows if self.when == "auto" else self.when != "never"
         info = reader.info
         picture = UprightPicture.of(info.width, info.height, timeline.picture, info.turn, SIZE)
-        return ShadowSearch(picture, self.reach, has_shadow, self.when != "always", mask_fit.tracked)
+        return ShadowSearch(picture, self.reach, has_shadow, self.when != "always", mask_fit.tracked, overlays)
 
 
 @dataclass(frozen=True)
@@ -115,11 +116,13 @@ class LiftShadow:
     name: ClassVar[str] = "lift_shadow"
     phase: ClassVar[Phase] = "compute"
 
-    def __call__(self, clip: Clip, shadows: Shadows, crop: Box, window: Window, with_grain: Canvas) -> Canvas:
+    def __call__(
+        self, clip: Clip, shadows: Shadows, covered: np.ndarray, crop: Box, window: Window, with_grain: Canvas
+    ) -> Canvas:
         if shadows.gain is None:
             return with_grain
         block, gains, owned = window.block, shadows.gain[window.owned], clip.cut(window.start, window.stop)
-        objects = block_any(shadows.opaque[window.owned][:, *crop.slices], block)
+        objects = block_any(shadows.opaque[window.owned, *crop.slices] | covered[window.owned], block)
         pixels, source = rgb_in_blocks(owned, crop, block, objects), with_grain.source.copy()
         luma = None if with_grain.luma is None else with_grain.luma.copy()
 

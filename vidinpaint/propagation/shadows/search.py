@@ -23,26 +23,28 @@ FEW = 0.002  # of the masks; where no more is found near the limit of the reach,
 
 
 def find_shadows(
-    frames: np.ndarray, masks: np.ndarray, reach: int, has_shadow: bool, ground_only: bool, tracked: bool
-) -> tuple[np.ndarray, np.ndarray | None]:
+    frames: np.ndarray, masks: np.ndarray, covered: np.ndarray, reach: int, has_shadow: bool, ground_only: bool,
+    tracked: bool,
+) -> tuple[np.ndarray, np.ndarray | None]:  # fmt: skip
     """bool (T, h, w): what belongs to the masks, up to `reach` pixels from them, and in a second round from that.
 
     A shadow whose gain can be told is not among it; that gain is returned, too, or None.
 
-    frames  float32 (T, h, w, 3) RGB in [0, 1], upright and of the same exposure
-    masks   bool (T, h, w), True = the object
+    frames   float32 (T, h, w, 3) RGB in [0, 1], upright and of the same exposure
+    masks    bool (T, h, w), True = the object
+    covered  bool (T, h, w): where overlays were, and the frames are interpolated
     The other parameters are those of `ShadowSearch`.
     """
     found, compared, gain = np.zeros_like(masks), np.zeros_like(masks), None
     searched = _lower_halves(masks) if ground_only and not tracked else np.ones_like(masks)
-    around = flow_around(FLOW, frames, masks)
-    passing = passing_by(around, masks)
+    around = flow_around(FLOW, frames, masks | covered)
+    passing = passing_by(around, masks | covered)
     others = apart(passing, masks)  # the rest is the object's own shadow
     others &= ~np.stack(in_threads(lambda one: lying_under(*one), zip(others, masks)))
     for number in range(ROUNDS):
         joined = masks | found
         near = dilate(joined, reach)
-        hidden = near | others
+        hidden = near | others | covered
         pixels, unknown = frame_by_frame(_blanked, frames, hidden)[0], hidden.copy()
         propagate_at_rest(pixels, unknown)
         missing = unknown & ~joined & searched  # what is under the masks is not compared

@@ -47,14 +47,14 @@ class BlackBars:
             int(np.clip(exact, scale * bar, scale * (bar + BLURRED))) if bar else 0
             for bar, exact in zip(coarse, _bars(frame))
         )
-        x, x_end = _even(left, right, width)
-        y, y_end = _even(top, bottom, height)
+        x, x_end = even_ends(left, right, width)
+        y, y_end = even_ends(top, bottom, height)
         if x_end - x < LEAST * width or y_end - y < LEAST * height:
             return None
         return Box(x, y, x_end - x, y_end - y)
 
 
-def _even(before: int, behind: int, length: int) -> tuple[int, int]:
+def even_ends(before: int, behind: int, length: int) -> tuple[int, int]:
     """Where the picture begins and ends between two bars: on even pixels, or at the edge of the frame."""
     return before + before % 2, (length - behind) // 2 * 2 if behind else length
 

@@ -18,7 +18,7 @@ class Timeline:
     pts     int64 (T,) in units of time_base seconds
     shots   half-open frame ranges, in order; frames that nobody looked at are in none
     motion  float32 (T,): shift of each frame from the previous one, relative to the height; 0 where it is unknown
-    picture  the part of the frames between black bars. Default: None, there are none
+    picture  the part of the frames between black or plain bars. Default: None, there are none
     """
 
     pts: np.ndarray
@@ -31,7 +31,7 @@ class Timeline:
         return len(self.pts)
 
     def in_bar(self, box: Box) -> bool:
-        """Whether all of a box lies in the black bars."""
+        """Whether all of a box lies in the bars."""
         return self.picture is not None and not self.picture.overlaps(box)
 
 

@@ -15,6 +15,7 @@ from vidinpaint.masks.specs import MaskSpec
 from vidinpaint.masks.timing import frames_between
 from vidinpaint.numerics.threads import made_ahead
 from vidinpaint.planning.black_bars import BlackBars
+from vidinpaint.planning.inset_picture import InsetPicture
 from vidinpaint.planning.timeline import Timeline, joined, make_timeline
 from vidinpaint.video.files.reader import FileReader
 from vidinpaint.video.readers import Reader, ScannedFrame
@@ -40,13 +41,14 @@ class Scan:
     ) -> Timeline:
         """With closed groups, of which those without a mask are kept: only the frames around the masks' times."""
         progress.begin("scan", None)
-        bars = BlackBars()
+        bars, inset = BlackBars(), InsetPicture()
 
         def timeline(frames: Iterator[ScannedFrame]) -> Timeline:
             def watched() -> Iterator[tuple[int, np.ndarray]]:
                 for scanned in made_ahead(frames, _AHEAD):
                     progress.advance(1)
                     bars.watch(scanned.pts, scanned.grey)
+                    inset.watch(scanned.pts, scanned.grey)
                     yield scanned.pts, scanned.grey
 
             return make_timeline(watched(), reader.info.time_base)
@@ -57,7 +59,7 @@ class Scan:
                 clip = reader.read(timeline.pts, frame, frame + 1)
                 return thumbnail([plane[0] for plane in clip.planes], clip.format, clip.height)
 
-            return replace(timeline, picture=bars.picture(luma))
+            return replace(timeline, picture=bars.picture(luma) or inset.picture(luma))
 
         if closed_groups and isinstance(reader, FileReader) and not reader.strict:
             pts = closed_groups.pts

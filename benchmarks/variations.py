@@ -86,6 +86,19 @@ def captioned(frames: np.ndarray) -> np.ndarray:
     return written
 
 
+def trunks(frames: int) -> tuple[np.ndarray, np.ndarray]:
+    """uint8 (T, H, W, 3) and bool (T, H, W): bark, and where trunks with it sweep by at 11 pixels a frame."""
+    y, x = np.mgrid[:HEIGHT, : WIDTH + 11 * frames]
+    noise = cv2.GaussianBlur(np.random.default_rng(0).normal(0, 1.2, x.shape), (0, 0), sigmaX=1, sigmaY=2.5)
+    bark, stands = np.uint8(np.clip(1 + noise[..., None], 0, 3) * (75, 62, 50)), (x + 80 + y // 12) % 330 < 24
+    return tuple(np.stack([each[:, 11 * t : 11 * t + WIDTH] for t in range(frames)]) for each in (bark, stands))
+
+
+def behind_trunks(frames: np.ndarray) -> np.ndarray:
+    bark, stands = trunks(len(frames))
+    return np.where(stands[..., None], bark, frames)
+
+
 VARIATIONS: dict[str, tuple[Change, Change]] = {
     "masks 4 pixels wider": (same, lambda masks: dilate(masks, 4)),
     "masks 8 pixels wider": (same, lambda masks: dilate(masks, 8)),
@@ -93,6 +106,7 @@ VARIATIONS: dict[str, tuple[Change, Change]] = {
     "specks in the masks": (same, with_specks),
     "masks 2 pixels out of place": (same, lambda masks: np.roll(masks, (1, 2), (1, 2))),
     "a caption": (captioned, same),
+    "trunks in front": (behind_trunks, lambda masks: masks & ~trunks(len(masks))[1]),
     "black bars": (between_bars, between_bars),
     "a camera that shakes and rolls": (shaken, shaken),
     "haze": (hazy, same),

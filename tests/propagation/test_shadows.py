@@ -246,7 +246,7 @@ def test_a_shadow_goes_although_the_ground_under_it_seems_to_pass_by(monkeypatch
     frames, masks, truth = moving_object()
     shadow = (frames != truth).any(-1) & ~masks
     ramp = box_masks(T, H, W, (70, 70, 90, 30))
-    monkeypatch.setattr("vidinpaint.propagation.shadows.search.passing_by", lambda _, hidden: ramp & ~hidden)
+    monkeypatch.setattr("vidinpaint.propagation.shadows.search.passing_by", lambda _, hidden, __: ramp & ~hidden)
     result = vidinpaint.inpaint(frames, masks, shadows=True)
     assert np.abs(result[shadow].astype(int) - truth[shadow]).mean() < 10
 

@@ -75,7 +75,7 @@ def first_flow(
     if still.all() or not masks.any():
         return _without_choice(_flow_pair(forward, backward, still))
     alone, reaching = None, np.inf
-    background = _planes(around, masks) if follows or layers else []
+    background = plane_flows(around, masks) if follows or layers else []
     if layers and method.completes:
         region = disturbed_region(frames, masks, background[0], forward, outlined)
         if region is not None:
@@ -86,7 +86,7 @@ def first_flow(
         if outlined and reaching >= HARDLY_REACHING:  # only then: a plain sky helps to tell how the horizon moves
             plain = plain_places(frames, masks)
             background.clear()  # large
-            background = _planes(around, masks, plain)
+            background = plane_flows(around, masks, plain)
             reaching = reaching_out(forward, background[0], measured, outlined, plain)
         if reaching < MOST_REACHING:
             passing = passing_things(forward, backward, background, masks, still)
@@ -158,15 +158,15 @@ def background_flow(around: FlowAround, masks: np.ndarray) -> FlowPair:
 
     around  flow around these masks, bool (T, H, W), or smaller ones
     """
-    return replace(_flow_pair(*_alone(around, _planes(around, masks), masks), around.still), background=True)
+    return replace(_flow_pair(*_alone(around, plane_flows(around, masks), masks), around.still), background=True)
 
 
-def passing_by(around: FlowAround, masks: np.ndarray) -> np.ndarray:
-    """See `passing_things`; bool (T, H, W). around: flow around these masks, bool (T, H, W)."""
-    return passing_things(around.forward, around.backward, _planes(around, masks), masks, around.still)
+def passing_by(around: FlowAround, masks: np.ndarray, planes: Sequence[np.ndarray] = ()) -> np.ndarray:
+    """See `passing_things`; bool (T, H, W). around: flow around these masks; planes: its `plane_flows`, if known."""
+    return passing_things(around.forward, around.backward, planes or plane_flows(around, masks), masks, around.still)
 
 
-def _planes(around: FlowAround, masks: np.ndarray, plain: np.ndarray | bool = False) -> list[np.ndarray]:
+def plane_flows(around: FlowAround, masks: np.ndarray, plain: np.ndarray | bool = False) -> list[np.ndarray]:
     """float32 (T - 1, H, W, 2) twice: the motion of the background's plane forward and backward; see `plain_places`."""
     near = dilate(masks, NEAR)
     known = ~(near | plain)

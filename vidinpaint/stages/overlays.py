@@ -25,6 +25,7 @@ from vidinpaint.overlays.overlay import Overlay, covered_by
 from vidinpaint.planning.timeline import Timeline
 from vidinpaint.propagation.motion_choice import follows_object
 from vidinpaint.stages.crop import CropMask
+from vidinpaint.stages.shadow_search import Shadows
 from vidinpaint.stages.wider_view import pieces
 from vidinpaint.video.pixels.colour import composite_into_planes, rgb_from_planes
 from vidinpaint.video.readers import Reader
@@ -76,14 +77,15 @@ def _small(frame: Clip, mask: np.ndarray, picture: Box) -> tuple[np.ndarray, np.
 
 @dataclass(frozen=True)
 class CropOverlays:
-    """What overlays cover in a crop of the frames that a window reads: bool (T, h, w)."""
+    """What overlays and things in front of the object cover in a crop of a window's frames: bool (T, h, w)."""
 
     name: ClassVar[str] = "crop_overlays"
     phase: ClassVar[Phase] = "compute"
 
-    def __call__(self, overlays: Overlays, crop: Box, window: Window) -> np.ndarray:
+    def __call__(self, overlays: Overlays, shadows: Shadows, crop: Box, window: Window) -> np.ndarray:
         frames = window.read_start, window.read_stop
-        return covered_by(overlays.between(*frames), *frames, crop)
+        covered = covered_by(overlays.between(*frames), *frames, crop)
+        return covered if shadows.covered is None else covered | shadows.covered[:, *crop.slices]
 
 
 @dataclass(frozen=True)

@@ -140,7 +140,7 @@ def _with_shadows(
         group = [index for index in left if index < left[0] + TOGETHER]
         del left[: len(group)]
         shadows = search(pieces(reader, masks, plan, max(start, group[0] - SEEN), min(stop, group[-1] + SEEN + 1)))
-        found |= {index: shadows.beside(index, found[index]).mask for index in group}
+        found |= {index: shadows.beside(index, found[index]).hidden for index in group}
     return np.concatenate([found[index] for index in selected])
 
 

@@ -11,13 +11,14 @@ import numpy as np
 from vidinpaint.core.clip import Clip
 from vidinpaint.core.window import Box
 from vidinpaint.flow.dis import Dis
+from vidinpaint.masks.masks import Masks
 from vidinpaint.numerics.channels import channel_min
-from vidinpaint.numerics.laplace import interpolate_in_place
 from vidinpaint.numerics.morphology import dilate, without_pinholes
 from vidinpaint.numerics.threads import in_threads, one_opencv_thread
 from vidinpaint.overlays.of_clip import Overlays
 from vidinpaint.propagation.exposure import Levels
-from vidinpaint.propagation.shadows.search import find_shadows
+from vidinpaint.propagation.in_front.find import things_in_front
+from vidinpaint.propagation.shadows.search import Ground, find_shadows
 from vidinpaint.propagation.shadows.upright_picture import UprightPicture
 from vidinpaint.propagation.vignetting import vignetting_of
 from vidinpaint.stages.exposure import exposure_of, thumbnails_of
@@ -26,6 +27,7 @@ from vidinpaint.video.pixels.colour import downscaled_rgb
 MAX_ISLAND = 0.0005  # of the frame; smaller known areas in a mask show hardly any background
 ALL_KNOWN = 0.99  # known share from which on a small pixel holds nothing of the object
 IN_SHADOW, MARGIN = 0.985, 2  # gain below which a shadow is removed, and small pixels around it
+EDGE_IN_FRONT, MARGIN_IN_FRONT = 2, 5  # small pixels around a thing in front that are kept with it, and are no sources
 MISSED = 8  # small pixels beside tracked masks in which a shadow may hide a part that they have missed
 
 
@@ -36,18 +38,26 @@ class Shadows(NamedTuple):
     opaque    bool (T, H, W): the part of it through which no ground shows
     gain      float32 (T, h, w, 3) of its shadow in downscaled frames, see `shadow_gain`. Default: None, not known
     exposure  of the frames. Default: None, not measured
+    covered   bool (T, H, W): things in front of the object, with a margin. Default: None, there are none
     """
 
     mask: np.ndarray
     opaque: np.ndarray
     gain: np.ndarray | None = None
     exposure: Levels | None = None
+    covered: np.ndarray | None = None
+
+    @property
+    def hidden(self) -> np.ndarray:
+        """bool (T, H, W): all that is no background."""
+        return self.mask if self.covered is None else self.mask | self.covered
 
 
 class SmallShadows(NamedTuple):
     """The same in downscaled frames, from the frame `first` on.
 
     found, shade  bool (T, h, w): what is opaque beside the masks, and where the gain darkens the ground
+    in_front      bool (T, h, w): see `things_in_front`; drawn: the masks as they were given
     """
 
     first: int
@@ -55,14 +65,22 @@ class SmallShadows(NamedTuple):
     shade: np.ndarray
     gain: np.ndarray | None
     exposure: Levels
+    in_front: np.ndarray
+    drawn: Masks
 
     def beside(self, first: int, masks: np.ndarray) -> Shadows:
         """Those of some of the frames, at the size of their masks bool (T, H, W); first: the index of the first."""
         own = slice(first - self.first, first - self.first + len(masks))
-        opaque, exposure = _extended(masks, self.found[own]), self.exposure.cut(own)
-        if self.gain is None:
-            return Shadows(opaque, opaque, exposure=exposure)
-        return Shadows(_extended(opaque, self.shade[own]), opaque, self.gain[own].copy(), exposure)
+        mask = opaque = _extended(masks, self.found[own])
+        gain = covered = None
+        if self.gain is not None:
+            mask, gain = _extended(opaque, self.shade[own]), self.gain[own].copy()
+        if self.in_front[own].any():
+            kept, covered = (
+                _all_enlarged(dilate(self.in_front[own], by), masks) for by in (EDGE_IN_FRONT, MARGIN_IN_FRONT)
+            )
+            mask = mask & ~kept | self.drawn.read(first, first + len(masks))
+        return Shadows(mask, opaque, gain, self.exposure.cut(own), covered)
 
 
 @dataclass(frozen=True)
@@ -74,6 +92,7 @@ class ShadowSearch:
     has_shadow   whether any are looked for; ground_only: whether only beside the lower half of the masks
     tracked      whether the masks may have missed parts of the object
     overlays     which are no shadows, and may hide a part of one
+    drawn        the masks as they were given, into which what is in front of the object cuts gaps
     """
 
     picture: UprightPicture
@@ -82,6 +101,7 @@ class ShadowSearch:
     ground_only: bool
     tracked: bool
     overlays: Overlays
+    drawn: Masks
 
     @property
     def is_on(self) -> bool:
@@ -90,28 +110,45 @@ class ShadowSearch:
 
     def __call__(self, pieces: Iterable[tuple[Clip, np.ndarray]]) -> SmallShadows:
         """Of two or more consecutive frames, in pieces with their masks bool (T, H, W), True = the object."""
-        picture, firsts, small, thumbnails = self.picture, [], [], []
+        picture = self.picture
         with one_opencv_thread():
-            for clip, masks in pieces:
-                firsts.append(clip.first)
-                small += in_threads(lambda one: downscaled_rgb(*one, picture.size), zip(repeat(clip), count(), masks))
-                thumbnails += thumbnails_of(clip, masks)
-            frames, known = map(np.stack, zip(*small))
-            exposure = replace(exposure_of(thumbnails), vignetting=vignetting_of(thumbnails, Dis().between))
-            masks, reach = known < ALL_KNOWN, round(self.reach * picture.height)
-            exposure.placed(Box(0, 0, *picture.size), picture.size, masks.shape[1:]).level(frames)
-            covered = self.overlays.covered(firsts[0], firsts[0] + len(frames), picture.size)
-            interpolate_in_place(frames, covered)
-            upright = picture.seen(frames), picture.seen(masks), picture.seen(covered)
-            found, gain = find_shadows(*upright, reach, self.has_shadow, self.ground_only, self.tracked)
-        found = picture.stored(found, False)
-        if gain is None:
-            return SmallShadows(firsts[0], found, np.zeros_like(found), None, exposure)
-        gain = picture.stored(gain, 1)
-        shade = dilate(channel_min(gain) < IN_SHADOW, MARGIN)
+            first, exposure, (frames, masks, whole, drawn) = self._small(pieces)
+            covered = picture.seen(self.overlays.covered(first, first + len(frames), picture.size))
+            ground = Ground.of(frames, masks, covered)
+            in_front = things_in_front(whole, drawn, ground.planes[0])
+            del whole  # large
+            if in_front.any():
+                ground = Ground.of(frames, masks, covered | dilate(in_front, MARGIN_IN_FRONT))
+            settings = round(self.reach * picture.height), self.has_shadow, self.ground_only, self.tracked
+            found, gain = find_shadows(frames, masks, ground, *settings)
+        shade = np.zeros_like(masks) if gain is None else dilate(channel_min(gain) < IN_SHADOW, MARGIN)
         if self.tracked:
             found |= shade & dilate(masks, MISSED)
-        return SmallShadows(firsts[0], found, shade, gain, exposure)
+        found, shade, in_front = (picture.stored(each, False) for each in (found, shade, in_front))
+        gain = None if gain is None else picture.stored(gain, 1)
+        return SmallShadows(first, found, shade, gain, exposure, in_front, self.drawn)
+
+    def _small(self, pieces: Iterable[tuple[Clip, np.ndarray]]) -> tuple[int, Levels, list[np.ndarray]]:
+        """The index of the first frame, the exposure, and the upright pictures in one exposure.
+
+        These are the frames without the object, its masks, the whole frames, and the masks as they were drawn.
+        """
+        size, firsts, small, thumbnails = self.picture.size, [], [], []
+
+        def of_frame(clip: Clip, t: int, mask: np.ndarray, drawn: np.ndarray) -> tuple[np.ndarray, ...]:
+            (frame, known), (whole, _) = (downscaled_rgb(clip, t, each, size) for each in (mask, np.zeros_like(mask)))
+            return frame, known < ALL_KNOWN, whole, _resized(drawn, size) > 0.5
+
+        for clip, masks in pieces:
+            firsts.append(clip.first)
+            drawn = self.drawn.read(clip.first, clip.first + len(clip))
+            small += in_threads(lambda one: of_frame(*one), zip(repeat(clip), count(), masks, drawn))
+            thumbnails += thumbnails_of(clip, masks)
+        pictures = [np.stack(each) for each in zip(*small)]
+        exposure = replace(exposure_of(thumbnails), vignetting=vignetting_of(thumbnails, Dis().between))
+        for frames in pictures[::2]:
+            exposure.placed(Box(0, 0, *size), size, size[::-1]).level(frames)
+        return firsts[0], exposure, [*map(self.picture.seen, pictures)]
 
 
 def _extended(masks: np.ndarray, small: np.ndarray) -> np.ndarray:
@@ -119,10 +156,15 @@ def _extended(masks: np.ndarray, small: np.ndarray) -> np.ndarray:
     size = masks.shape[2], masks.shape[1]
     island = MAX_ISLAND * masks[0].size  # such as a bit of a wheel beside its shadow
     return np.stack(
-        in_threads(lambda one: without_pinholes(one[0] | _enlarged(one[1], size), island), zip(masks, small))
+        in_threads(lambda one: without_pinholes(one[0] | (_resized(one[1], size) > 0.3), island), zip(masks, small))
     )
 
 
-def _enlarged(shadow: np.ndarray, size: tuple[int, int]) -> np.ndarray:
-    """A small mask bool (h, w) at size (W, H), with smooth borders."""
-    return np.asarray(cv2.resize(shadow.astype(np.float32), size, interpolation=cv2.INTER_LINEAR) > 0.3)
+def _all_enlarged(small: np.ndarray, masks: np.ndarray) -> np.ndarray:
+    """Small masks bool (T, h, w) at the size of others, bool (T, H, W)."""
+    return np.stack(in_threads(lambda one: _resized(one, masks.shape[:0:-1]) > 0.5, small))
+
+
+def _resized(mask: np.ndarray, size: tuple[int, ...]) -> np.ndarray:
+    """float32 (H, W), 0 to 1: a mask bool (h, w) at size (W, H), with smooth borders."""
+    return cv2.resize(mask.astype(np.float32), size, interpolation=cv2.INTER_LINEAR)

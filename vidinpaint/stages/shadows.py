@@ -53,11 +53,15 @@ class ChooseShadows(Settings):
     name: ClassVar[str] = "shadows"
     phase: ClassVar[Phase] = "plan"
 
-    def __call__(self, reader: Reader, timeline: Timeline, mask_fit: MaskFit, overlays: Overlays) -> ShadowSearch:
+    def __call__(
+        self, reader: Reader, timeline: Timeline, given_masks: Masks, mask_fit: MaskFit, overlays: Overlays
+    ) -> ShadowSearch:
         has_shadow = mask_fit.follows if self.when == "auto" else self.when != "never"
         info = reader.info
         picture = UprightPicture.of(info.width, info.height, timeline.picture, info.turn, SIZE)
-        return ShadowSearch(picture, self.reach, has_shadow, self.when != "always", mask_fit.tracked, overlays)
+        return ShadowSearch(
+            picture, self.reach, has_shadow, self.when != "always", mask_fit.tracked, overlays, given_masks
+        )
 
 
 @dataclass(frozen=True)

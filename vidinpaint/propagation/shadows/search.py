@@ -1,10 +1,13 @@
 """`find_shadows`: compares each frame, beside its masks, with the background that other frames show there."""
 
+from typing import NamedTuple
+
 import numpy as np
 
-from vidinpaint.flow.estimate import background_flow, flow_around, passing_by
+from vidinpaint.flow.estimate import FlowAround, background_flow, flow_around, passing_by, plane_flows
 from vidinpaint.flow.masked_dis import MaskedDis
 from vidinpaint.numerics.channels import pixels_where
+from vidinpaint.numerics.laplace import interpolate_in_place
 from vidinpaint.numerics.lower_parts import HALF, lower_parts
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import frame_by_frame, in_threads
@@ -19,26 +22,50 @@ from vidinpaint.propagation.things_beside import ThingsBeside, apart
 FLOW = MaskedDis(stride=5, rounds=3, full_size=0)
 """Coarse, and blind to the masks: beside a large object, other flow contradicts itself, and no ground is found."""
 ROUNDS = 2  # the second one follows long shadows, and no longer takes parts of them for background
+ACROSS = 7  # pixels that a shadow is taken to go on under something that covers it
 FEW = 0.002  # of the masks; where no more is found near the limit of the reach, no shadow goes on beyond it
 
 
+class Ground(NamedTuple):
+    """The motion of the ground in some frames.
+
+    covered  bool (T, h, w): where something else than the object hides it
+    around   flow beside that and the masks; planes: that of its plane, see `plane_flows`
+    """
+
+    covered: np.ndarray
+    around: FlowAround
+    planes: list[np.ndarray]
+
+    @classmethod
+    def of(cls, frames: np.ndarray, masks: np.ndarray, covered: np.ndarray) -> "Ground":
+        """Interpolates the frames where they are covered, in place, so that a shadow goes on there."""
+        interpolate_in_place(frames, (covered | masks) & covered.any((1, 2), keepdims=True))
+        around = flow_around(FLOW, frames, masks | covered)
+        return cls(covered, around, plane_flows(around, masks | covered))
+
+
 def find_shadows(
-    frames: np.ndarray, masks: np.ndarray, covered: np.ndarray, reach: int, has_shadow: bool, ground_only: bool,
+    frames: np.ndarray,
+    masks: np.ndarray,
+    ground: Ground,
+    reach: int,
+    has_shadow: bool,
+    ground_only: bool,
     tracked: bool,
-) -> tuple[np.ndarray, np.ndarray | None]:  # fmt: skip
+) -> tuple[np.ndarray, np.ndarray | None]:
     """bool (T, h, w): what belongs to the masks, up to `reach` pixels from them, and in a second round from that.
 
     A shadow whose gain can be told is not among it; that gain is returned, too, or None.
 
-    frames   float32 (T, h, w, 3) RGB in [0, 1], upright and of the same exposure
-    masks    bool (T, h, w), True = the object
-    covered  bool (T, h, w): where overlays were, and the frames are interpolated
-    The other parameters are those of `ShadowSearch`.
+    frames  float32 (T, h, w, 3) RGB in [0, 1], upright and of the same exposure
+    masks   bool (T, h, w), True = the object
+    The parameters after `ground` are those of `ShadowSearch`.
     """
     found, compared, gain = np.zeros_like(masks), np.zeros_like(masks), None
     searched = _lower_halves(masks) if ground_only and not tracked else np.ones_like(masks)
-    around = flow_around(FLOW, frames, masks | covered)
-    passing = passing_by(around, masks | covered)
+    covered, around, planes = ground
+    passing = passing_by(around, masks | covered, planes)
     others = apart(passing, masks)  # the rest is the object's own shadow
     others &= ~np.stack(in_threads(lambda one: lying_under(*one), zip(others, masks)))
     for number in range(ROUNDS):
@@ -58,7 +85,7 @@ def find_shadows(
         things = ThingsBeside(frames, pixels, joined, seen)
         if has_shadow and gain is None:
             dark = shadows(frames, pixels, masks, seen, things.others(), found) & ~others
-            dark |= of_same_colour(frames, pixels, masks, dark & seen)
+            dark |= of_same_colour(frames, pixels, masks, dark & seen & ~covered)
             found |= dark & _lower_halves(joined) if ground_only else dark
         if tracked:
             found |= things.missed_parts() & ~passing & ~others
@@ -69,6 +96,8 @@ def find_shadows(
     if has_shadow and gain is None:
         found |= mistaken_shadows(frames, masks, found, others) | thinnest_shadows(masks, found)
         found |= shadow_stubs(frames, masks, compared | others, reach)
+    if covered.any():  # what was interpolated is a shadow only where one goes on beside it
+        found &= ~covered | dilate(found & ~covered | masks, ACROSS)
     return found, gain
 
 

@@ -9,10 +9,11 @@ import numpy as np
 
 from vidinpaint.core.window import Box
 from vidinpaint.numerics.morphology import dilate, parts_at
+from vidinpaint.numerics.threads import in_threads
 from vidinpaint.overlays.amid_motion import amid_motion
 from vidinpaint.overlays.overlay import Overlay, covered_by
 from vidinpaint.overlays.sighting import Sighting
-from vidinpaint.overlays.steady_corners import GAP, common_gradient, groups_of, lines_of, steady_corners
+from vidinpaint.overlays.steady_corners import GAP, SteadyCorners, common_gradient, steady_corners
 
 LAGS = 5, 24  # frames between three pictures that are compared: for short subtitles, and for slow cameras
 LAG_AT_ENDS = 2  # for a subtitle that a cut interrupts
@@ -28,31 +29,30 @@ MARGIN = 2  # pixels around an overlay
 def find_overlays(pictures: np.ndarray, masks: np.ndarray) -> list[Overlay]:
     """The overlays in consecutive pictures uint8 (T, h, w), of about 240 rows; masks bool (T, h, w), True = object."""
     found: list[Overlay] = []
-    for middle, lag in _compared(len(pictures)):
-        known = covered_by(found, middle, middle + 1, Box(0, 0, *pictures.shape[:0:-1]))[0]
-        found += _seen_in(pictures, masks, middle, lag, known)
+    compared = [*_compared(len(pictures))]
+    for three, steady in zip(compared, in_threads(lambda three: steady_corners(pictures[three]), compared)):
+        if steady.groups or steady.lines:
+            found += [*_seen_in(pictures, masks, three, steady, found)]
     return found
 
 
-def _compared(count: int) -> Iterator[tuple[int, int]]:
-    """The middle one of each three of so many pictures, and their lag."""
-    yield from ((middle, lag) for lag in LAGS for middle in range(lag, count - lag, lag))
-    if count > 2 * LAG_AT_ENDS:
-        yield from ((middle, LAG_AT_ENDS) for middle in (LAG_AT_ENDS, count - 1 - LAG_AT_ENDS))
+def _compared(count: int) -> Iterator[slice]:
+    """Three at a time of so many pictures."""
+    firsts = [(first, lag) for lag in LAGS for first in range(0, count - 2 * lag, lag)]
+    firsts += [(first, LAG_AT_ENDS) for first in (0, count - 1 - 2 * LAG_AT_ENDS) if count > 2 * LAG_AT_ENDS]
+    return (slice(first, first + 2 * lag + 1, lag) for first, lag in firsts)
 
 
-def _seen_in(pictures: np.ndarray, masks: np.ndarray, middle: int, lag: int, known: np.ndarray) -> Iterator[Overlay]:
-    """The overlays that show in three pictures, `lag` apart, except those that are known, bool (h, w)."""
-    three = slice(middle - lag, middle + lag + 1, lag)
-    common = common_gradient(pictures[three])
-    steady = steady_corners(common, pictures[middle])
-
-    def new(groups: list[np.ndarray]) -> list[np.ndarray]:
-        return [corners for corners in groups if known[corners].mean() < KNOWN]
-
-    amid = amid_motion(new(groups_of(steady)), pictures[three], np.asarray(masks[three].any(0)))
-    for corners in amid or new(lines_of(steady)):
-        seen = Sighting(common * corners, pictures, masks, middle)
+def _seen_in(
+    pictures: np.ndarray, masks: np.ndarray, three: slice, steady: SteadyCorners, found: list[Overlay]
+) -> Iterator[Overlay]:
+    """The overlays that show in three pictures, except those that were found."""
+    middle = three.start + three.step
+    known = covered_by(found, middle, middle + 1, Box(0, 0, *pictures.shape[:0:-1]))[0]
+    groups, lines = ([corners for corners in each if known[corners].mean() < KNOWN] for each in steady)
+    amid = amid_motion(groups, pictures[three], np.asarray(masks[three].any(0)))
+    for corners in amid or lines:
+        seen = Sighting(common_gradient(pictures[three]) * corners, pictures, masks, middle)
         is_one = seen.frames.start <= three.start and three.stop <= seen.frames.stop  # else they are of two subtitles
         stays = is_one and not seen.is_hidden() and not seen.is_meant_to_go()
         if stays and ((amid and seen.lasts()) or seen.comes_at_once() or seen.is_in_front()):

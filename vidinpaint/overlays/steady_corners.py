@@ -4,6 +4,9 @@ An edge is not enough: the horizon stays where it is while a camera pans. Corner
 of the structure tensor (Shi and Tomasi 1994, Good Features to Track).
 """
 
+from functools import reduce
+from typing import NamedTuple
+
 import cv2
 import numpy as np
 
@@ -18,25 +21,33 @@ GAP = 5  # pixels by which corners are widened, so that the words of a line touc
 LEAST = 100  # pixels of the corners of a group; a picture has fewer by chance
 
 
+class SteadyCorners(NamedTuple):
+    """bool (h, w) each.
+
+    groups  corners that are close together
+    lines   those that are as vivid and dense as in a line of text, in a row or a column of the picture
+    """
+
+    groups: list[np.ndarray]
+    lines: list[np.ndarray]
+
+
 def common_gradient(pictures: np.ndarray) -> np.ndarray:
     """float32 (2, h, w): the weakest of the gradients of pictures uint8 (n, h, w); 0 where their signs differ."""
     gradients = [gradient(picture) for picture in pictures]
-    return np.asarray(np.maximum(np.minimum.reduce(gradients), 0) + np.minimum(np.maximum.reduce(gradients), 0))
+    return np.asarray(np.clip(0, reduce(np.minimum, gradients), reduce(np.maximum, gradients)))
 
 
-def steady_corners(common: np.ndarray, picture: np.ndarray) -> np.ndarray:
-    """float32 (h, w), grey levels per pixel: the corners of a picture uint8 (h, w) that are in a `common_gradient`."""
-    strength = _corners(common)
-    return np.asarray(strength * (strength > KEPT * _corners(gradient(picture))))
+def steady_corners(pictures: np.ndarray) -> SteadyCorners:
+    """Those that all pictures uint8 (n, h, w) show."""
+    corners = _corners(common_gradient(pictures))
+    if np.count_nonzero(corners > STRONG) < LEAST // 3:  # as mostly where the camera moves
+        return SteadyCorners([], [])
+    corners *= corners > KEPT * _corners(gradient(pictures[len(pictures) // 2]))
+    return SteadyCorners([one for one in _parts(corners > FAINT) if corners[one].mean() > STRONG], _lines(corners))
 
 
-def groups_of(corners: np.ndarray) -> list[np.ndarray]:
-    """bool (h, w) each: `steady_corners` that are close together."""
-    return [group for group in _parts(corners > FAINT) if corners[group].mean() > STRONG]
-
-
-def lines_of(corners: np.ndarray) -> list[np.ndarray]:
-    """bool (h, w) each: those that are as vivid and dense as in a line of text, in a row or a column of the picture."""
+def _lines(corners: np.ndarray) -> list[np.ndarray]:
     vivid, lines = (corners > VIVID).astype(np.float32), np.zeros(corners.shape, bool)
     for along in (LINE, LINE[::-1]):
         middles = (cv2.blur(vivid, along, borderType=cv2.BORDER_CONSTANT) > DENSE).view(np.uint8)
@@ -45,6 +56,8 @@ def lines_of(corners: np.ndarray) -> list[np.ndarray]:
 
 
 def _parts(marked: np.ndarray) -> list[np.ndarray]:
+    if np.count_nonzero(marked) < LEAST:
+        return []
     _, labels = cv2.connectedComponents(dilate(marked, GAP).view(np.uint8))
     return [marked & (labels == label) for label in np.flatnonzero(np.bincount(labels[marked]) >= LEAST)]
 

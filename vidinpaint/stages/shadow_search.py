@@ -22,7 +22,7 @@ from vidinpaint.propagation.shadows.search import Ground, find_shadows
 from vidinpaint.propagation.shadows.upright_picture import UprightPicture
 from vidinpaint.propagation.vignetting import vignetting_of
 from vidinpaint.stages.exposure import exposure_of, thumbnails_of
-from vidinpaint.video.pixels.colour import downscaled_rgb
+from vidinpaint.video.pixels.colour import downscaled_rgb, small_rgb
 
 MAX_ISLAND = 0.0005  # of the frame; smaller known areas in a mask show hardly any background
 ALL_KNOWN = 0.99  # known share from which on a small pixel holds nothing of the object
@@ -136,8 +136,8 @@ class ShadowSearch:
         size, firsts, small, thumbnails = self.picture.size, [], [], []
 
         def of_frame(clip: Clip, t: int, mask: np.ndarray, drawn: np.ndarray) -> tuple[np.ndarray, ...]:
-            (frame, known), (whole, _) = (downscaled_rgb(clip, t, each, size) for each in (mask, np.zeros_like(mask)))
-            return frame, known < ALL_KNOWN, whole, _resized(drawn, size) > 0.5
+            frame, known = downscaled_rgb(clip, t, mask, size)
+            return frame, known < ALL_KNOWN, small_rgb(clip, t, size), _resized(drawn, size) > 0.5
 
         for clip, masks in pieces:
             firsts.append(clip.first)

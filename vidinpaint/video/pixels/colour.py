@@ -88,10 +88,19 @@ def downscaled_rgb(clip: Clip, t: int, mask: np.ndarray, size: tuple[int, int]) 
             known_parts.append(cv2.resize(known, size, interpolation=cv2.INTER_AREA))
         total = cv2.resize(plane[t, ::step, ::step] * known, size, interpolation=cv2.INTER_AREA)
         codes.append(total / np.maximum(known_parts[-1], np.float32(1e-6)))
-    if clip.format.kind == "grey":
-        codes = codes * 3
-    rgb = np.clip(_to_rgb(cv2.merge(codes), clip.format, clip.colour), 0, 1)
-    return rgb.astype(np.float32), np.minimum.reduce(known_parts)
+    return _merged_rgb(codes, clip), np.minimum.reduce(known_parts)
+
+
+def small_rgb(clip: Clip, t: int, size: tuple[int, int]) -> np.ndarray:
+    """All of frame t, downscaled to size (w, h): float32 (h, w, 3) RGB in [0, 1]."""
+    planes = (np.ascontiguousarray(plane[t]) for plane in clip.planes[: clip.format.colour_planes])
+    return _merged_rgb([cv2.resize(one, size, interpolation=cv2.INTER_AREA).astype(np.float32) for one in planes], clip)
+
+
+def _merged_rgb(codes: list[np.ndarray], clip: Clip) -> np.ndarray:
+    """float32 (h, w, 3) RGB in [0, 1] of the codes of a clip's colour planes, float32 (h, w) each."""
+    merged = cv2.merge(codes * 3 if clip.format.kind == "grey" else codes)
+    return np.asarray(np.clip(_to_rgb(merged, clip.format, clip.colour), 0, 1), np.float32)
 
 
 def block_rgb(clip: Clip, t: int, box: Box, block: int) -> np.ndarray:

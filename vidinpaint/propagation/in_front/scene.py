@@ -34,6 +34,10 @@ class Scene:
         """float32 (h, w): by how much that view differs from that of the frame t + lag, a way (dx, dy) farther."""
         return channel_max(cv2.absdiff(self.view(t, corner, size), self.view(t + lag, corner + way, size)))
 
+    def in_view(self, corner: np.ndarray, size: tuple[int, int]) -> np.ndarray:
+        """bool (h, w): the pixels of a view that lie in the frames."""
+        return shifted(np.ones(self.masks.shape[1:], bool), corner, size)
+
     def known_motions(self, t: int, place: np.ndarray) -> np.ndarray:
         """float64 (2, 2), pixels per frame: that of the background at a place (x, y), and that of the object."""
         x, y = np.clip(np.rint(place), 0, np.subtract(self.masks.shape[:0:-1], 1)).astype(int)

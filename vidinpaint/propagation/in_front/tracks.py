@@ -17,6 +17,7 @@ SLOWEST = 1.0  # pixels per frame by which it moves against the background and t
 NOISE, BETTER = 2 / 255, 0.5  # added to the error of its motion; share of that of other motions that this may be
 MASKED = 0.4  # share of it that the masks of those frames may cover; more: a limb that one mask has missed
 LOST = 3.0  # times its first error, at which it is lost
+LEAVING = 4  # frames for which it is taken to go on at the edge of the picture, where its other parts still show
 MIN_FRAMES = 6
 
 
@@ -67,11 +68,12 @@ def follow(scene: Scene, t: int, box: Box, part: np.ndarray) -> Track | None:
 def _corners(
     scene: Scene, t: int, corner: np.ndarray, part: np.ndarray, step: int, motion: np.ndarray, most: float
 ) -> Iterator[np.ndarray]:
-    """Of a part in the frames after (step 1) or before (-1) t, while it is in view and differs by at most `most`."""
-    way, size, whole = step * motion, part.shape[::-1], np.ones(scene.masks.shape[1:], bool)
+    """Of a part in the frames after (step 1) or before (-1) t, while it differs by at most `most`."""
+    way, size = step * motion, part.shape[::-1]
     while 0 <= t + step < len(scene):
-        in_view = part & shifted(whole, corner + way, size)
+        in_view = part & scene.in_view(corner + way, size)
         if 2 * np.count_nonzero(in_view) < np.count_nonzero(part):
+            yield from (corner + way * ahead for ahead in range(1, LEAVING + 1) if 0 <= t + step * ahead < len(scene))
             return
         way = scene.way(t, corner, in_view, step, way, CHANGE)
         if scene.error(t, corner, size, step, way)[in_view].mean() > most:

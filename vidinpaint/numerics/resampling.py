@@ -39,6 +39,20 @@ def enlarged(picture: np.ndarray, side: int) -> np.ndarray:
     return np.asarray(cv2.resize(picture, None, fx=side, fy=side, interpolation=cv2.INTER_CUBIC))
 
 
+def shifted(
+    image: np.ndarray, corner: np.ndarray, size: tuple[int, ...], border: int = cv2.BORDER_CONSTANT, value: int = 0
+) -> np.ndarray:
+    """The part of an image that begins at a corner (x, y), of the size (w, h); bilinear, but a bool mask stays one.
+
+    border, value  what lies outside of the image, for OpenCV. Default: 0
+    """
+    if image.dtype == bool:
+        return shifted(image.view(np.uint8), np.rint(corner), size, border, value) > 0
+    move = np.array([[1, 0, corner[0]], [0, 1, corner[1]]], np.float32)
+    flags = cv2.INTER_LINEAR | cv2.WARP_INVERSE_MAP
+    return np.asarray(cv2.warpAffine(image, move, size, flags=flags, borderMode=border, borderValue=(value,) * 3))
+
+
 def warped(picture: np.ndarray, flow: np.ndarray, border: int = cv2.BORDER_REPLICATE) -> np.ndarray:
     """What a picture float32 (H, W) or (H, W, C) shows where flow float32 (H, W, 2) leads from each pixel; bilinear.
 

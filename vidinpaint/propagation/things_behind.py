@@ -15,6 +15,7 @@ from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.window import Box
 from vidinpaint.numerics.channels import channel_max
 from vidinpaint.numerics.morphology import dilate
+from vidinpaint.numerics.resampling import shifted
 from vidinpaint.numerics.threads import in_threads, one_opencv_thread
 from vidinpaint.propagation.followed_things import FollowedThing, Greys, follow_things
 
@@ -81,7 +82,10 @@ class _Layer:
             own = self._own_pixels(t)
             if own.any():
                 corner = self._corner + self._places[t]
-                picture, ground = self._picture(t, corner), _shifted(background[t - owned.start], corner, self._shape)
+                picture, ground = (
+                    self._picture(t, corner),
+                    shifted(background[t - owned.start], corner, self._shape[::-1]),
+                )
                 differing += int((_differs(picture, ground) & own).sum())
                 area += int(own.sum())
         return differing >= MIN_DIFFERENT * area
@@ -96,7 +100,7 @@ class _Layer:
         if not np.isfinite(self._places[t, 0]):
             return
         corner, seen = np.rint(self._corner + self._places[t]), np.count_nonzero(self._own[t])
-        hole = _shifted(mask.astype(np.uint8), corner, self._shape) > 0
+        hole = shifted(mask.astype(np.uint8), corner, self._shape[::-1]) > 0
         for turn in range(SOURCES):
             source = self._best_source(t, hole)
             if source is None or np.count_nonzero(hole & self._own[source]) > MOST_HIDDEN * seen:
@@ -109,7 +113,7 @@ class _Layer:
 
     def _seen(self, t: int, corner: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
         """float32 (h, w, 3) and bool (h, w): what a frame shows from a corner (x, y) on, and where it does."""
-        hidden = _shifted(self._hidden[t].view(np.uint8), corner, self._shape, 1)
+        hidden = shifted(self._hidden[t].view(np.uint8), corner, self._shape[::-1], value=1)
         return self._picture(t, corner), hidden == 0
 
     def _picture(self, t: int, corner: np.ndarray) -> np.ndarray:
@@ -118,7 +122,7 @@ class _Layer:
         read = Box(x, y, width + 1, height + 1).intersection(Box(0, 0, *self._hidden.shape[:0:-1]))
         if read is None:
             return np.zeros((height, width, 3), np.float32)
-        return _shifted(self._frames(t, read), corner - (read.x, read.y), self._shape)
+        return shifted(self._frames(t, read), corner - (read.x, read.y), self._shape[::-1])
 
     def _own_pixels(self, t: int) -> np.ndarray:
         """bool (h, w): what of the thing a frame shows."""
@@ -151,7 +155,7 @@ class _Layer:
         """float32 (2,): measured where both frames show the thing, so that its parts fit together."""
         expected = self._places[source] - self._places[t]
         both = (self._own[t] & self._own[source]).astype(np.uint8)
-        region = _shifted(both, -np.rint(self._corner + self._places[t]), shape) > 0
+        region = shifted(both, -np.rint(self._corner + self._places[t]), shape[::-1]) > 0
         motion = self._greys.motion(t, source, region, expected)
         return expected if motion is None or np.hypot(*(motion - expected)) > MOST_DRIFT else motion
 
@@ -197,13 +201,6 @@ def _hull(part: np.ndarray) -> np.ndarray:
     if outlines:
         cv2.fillConvexPoly(hull, cv2.convexHull(max(outlines, key=cv2.contourArea)), 1)
     return cv2.erode(hull, np.ones((AVERAGED, AVERAGED), np.uint8)) > 0  # the averages reach out as far
-
-
-def _shifted(image: np.ndarray, corner: np.ndarray, shape: tuple[int, int], border: int = 0) -> np.ndarray:
-    """The part of an image that begins at a corner (x, y), interpolated; what lies beyond the image has one value."""
-    move = np.array([[1, 0, corner[0]], [0, 1, corner[1]]], np.float32)
-    flags = cv2.INTER_LINEAR | cv2.WARP_INVERSE_MAP
-    return np.asarray(cv2.warpAffine(image, move, shape[::-1], flags=flags, borderValue=(border,) * 3))
 
 
 def _soft(values: np.ndarray) -> np.ndarray:

@@ -9,7 +9,8 @@ import cv2
 import numpy as np
 
 from vidinpaint.numerics.morphology import dilate, parts_at
-from vidinpaint.propagation.in_front.scene import Scene, shifted
+from vidinpaint.numerics.resampling import shifted
+from vidinpaint.propagation.in_front.scene import Scene
 from vidinpaint.propagation.in_front.tracks import LAG, Track, follow, gaps_in
 
 EVERY = 2  # frames between those in which gaps are looked for

@@ -6,6 +6,7 @@ import numpy as np
 from vidinpaint.core.window import Box
 from vidinpaint.numerics.channels import channel_max, channel_mean
 from vidinpaint.numerics.morphology import centre_of_mass
+from vidinpaint.numerics.resampling import shifted
 
 SMOOTH = 0.8  # pixels by which frames are blurred, so that a motion need not be exact
 AVERAGED = 6  # frames before and after one over which the object's motion is averaged: what hides it shifts its centre
@@ -63,13 +64,3 @@ def _vertex(before: float, least: float, after: float) -> float:
 
 def corner_of(box: Box) -> np.ndarray:
     return np.array([box.x, box.y], np.float64)
-
-
-def shifted(
-    image: np.ndarray, corner: np.ndarray, size: tuple[int, int], border: int = cv2.BORDER_CONSTANT
-) -> np.ndarray:
-    """The part of an image that begins at a corner (x, y), of the size (w, h); a mask stays one."""
-    if image.dtype == bool:
-        return shifted(image.view(np.uint8), np.rint(corner), size) > 0
-    move, flags = np.array([[1, 0, corner[0]], [0, 1, corner[1]]]), cv2.INTER_LINEAR | cv2.WARP_INVERSE_MAP
-    return np.asarray(cv2.warpAffine(image, move, size, flags=flags, borderMode=border))

@@ -8,7 +8,8 @@ import numpy as np
 
 from vidinpaint.core.window import Box
 from vidinpaint.numerics.morphology import dilate
-from vidinpaint.propagation.in_front.scene import Scene, corner_of, shifted
+from vidinpaint.numerics.resampling import shifted
+from vidinpaint.propagation.in_front.scene import Scene, corner_of
 
 LAG = 3  # frames before and after in which the masks cover a gap
 MIN_GAP = 40  # pixels

@@ -4,7 +4,7 @@ import cv2
 import numpy as np
 import pytest
 
-from vidinpaint.numerics.morphology import changed, dilate, distance_outside, without_pinholes
+from vidinpaint.numerics.morphology import centre_of_mass, changed, dilate, distance_outside, parts_at, without_pinholes
 
 
 @pytest.mark.parametrize("radius", [0, 1, 2, 7, 40])
@@ -83,3 +83,23 @@ def test_runs_that_touch_the_borders_are_widened_like_others(radius: int) -> Non
     mask[0, :7] = mask[1, 44:] = mask[2, :3] = mask[20] = mask[39, 20:30] = True
     ellipse = cv2.getStructuringElement(cv2.MORPH_ELLIPSE, (2 * radius + 1, 2 * radius + 1))
     np.testing.assert_array_equal(dilate(mask, radius), cv2.dilate(mask.astype(np.uint8), ellipse) > 0)
+
+
+@pytest.mark.parametrize("shape", [(1, 70), (70, 1), (40, 32), (45, 101)])
+@pytest.mark.parametrize("share", [0.2, 0.42, 0.99])
+def test_parts_are_the_connected_components_of_opencv(shape: tuple[int, int], share: float) -> None:
+    mask, region = np.random.default_rng(0).random((2, *shape)) < np.array([0.02, share])[:, None, None]
+    _, label = cv2.connectedComponents((mask | region).view(np.uint8))
+    assert np.array_equal(parts_at(mask, region), np.isin(label, label[mask]))
+    assert np.array_equal(parts_at(mask.T, region.T), np.isin(label, label[mask]).T)
+
+
+def test_the_centre_of_mass() -> None:
+    mask = np.random.default_rng(0).random((30, 77)) < np.linspace(0, 1, 77)
+    np.testing.assert_allclose(centre_of_mass(mask), np.argwhere(mask).mean(0)[::-1], 1e-6)
+    assert np.isnan(centre_of_mass(np.zeros_like(mask))).all()
+
+
+def test_a_negative_radius_is_refused() -> None:
+    with pytest.raises(ValueError, match="radius"):
+        dilate(np.ones((3, 3), bool), -1)

@@ -33,9 +33,8 @@ def part_boxes(mask: np.ndarray) -> tuple[Box, ...]:
 def _cell_boxes(mask: np.ndarray, cell: int) -> list[Box]:
     """The boxes of the connected groups of cells that hold masked pixels, each reduced to these pixels."""
     height, width = mask.shape
-    padded = np.pad(mask, ((0, -height % cell), (0, -width % cell)))
-    tiled = padded.reshape(padded.shape[0] // cell, cell, padded.shape[1] // cell, cell)
-    cells = np.asarray(tiled.any(axis=(1, 3)))
+    rows = np.logical_or.reduceat(mask, range(0, height, cell))
+    cells = np.logical_or.reduceat(rows, range(0, width, cell), 1)
     _, _, stats, _ = cv2.connectedComponentsWithStats(cells.view(np.uint8), connectivity=8)
     return [_tight_box(mask, *(int(value) * cell for value in part[:4])) for part in stats[1:]]
 

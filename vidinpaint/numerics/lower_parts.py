@@ -4,6 +4,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.core.window import Box
+from vidinpaint.numerics.kernels import kernel
 from vidinpaint.numerics.morphology import bounding_box, dilate
 
 HALF, QUARTER = 0.5, 0.25  # of the height of an object
@@ -16,23 +17,31 @@ def lower_parts(mask: np.ndarray, share: float) -> np.ndarray:
 
     mask  bool (H, W), upright, True = an object
     """
-    rows, columns = np.arange(len(mask))[:, None], np.arange(mask.shape[1])
-    objects = _objects(mask)
-    first_rows = np.array([int(box.y + (1 - share) * (box.height - 1)) for box in objects] or [len(mask)])
-    if len(objects) < 2:
-        return np.repeat(rows >= first_rows, len(columns), 1)
-    distances = [np.maximum(_apart(columns, box.x, box.width), _apart(rows, box.y, box.height)) for box in objects]
-    return np.asarray(rows >= first_rows[np.argmin(distances, 0)])
+    objects = [(box.x, box.y, box.x + box.width - 1, box.y + box.height - 1) for box in _objects(mask)]
+    low = np.zeros(mask.shape, bool)
+    _mark(np.array(objects, np.int32).reshape(-1, 4), share, np.empty(mask.shape[1], np.int32), low)
+    return low
 
 
 def _objects(mask: np.ndarray) -> list[Box]:
-    outlines, _ = cv2.findContours(dilate(mask, JOINED).astype(np.uint8), cv2.RETR_EXTERNAL, cv2.CHAIN_APPROX_SIMPLE)
+    outlines, _ = cv2.findContours(dilate(mask, JOINED).view(np.uint8), cv2.RETR_EXTERNAL, cv2.CHAIN_APPROX_SIMPLE)
     sizes = [cv2.contourArea(one) for one in outlines]
     least = MIN_SIZE * max(sizes, default=0)
     wide = [Box(*cv2.boundingRect(one)) for one, size in zip(outlines, sizes) if size >= least]
     return [tight.moved(box.x, box.y) for box in wide if (tight := bounding_box(mask[box.slices]))]
 
 
-def _apart(places: np.ndarray, start: int, length: int) -> np.ndarray:
-    """Distances from a range; negative inside it."""
-    return np.asarray(np.maximum(start - places, places - (start + length - 1)))
+@kernel
+def _mark(objects, share, least, low):  # type: ignore[no-untyped-def]
+    """objects (N, 4): their first and last columns and rows; least (W,): room for distances, negative inside."""
+    for y in range(len(low)):
+        for number in range(len(objects)):
+            left, top, right, bottom = objects[number]
+            upright, is_low = np.int32(max(top - y, y - bottom)), y >= int(top + (1 - share) * (bottom - top))
+            for x in range(len(least)):
+                distance = max(np.int32(left - x), np.int32(x - right), upright)
+                is_nearest = (number == 0) | (distance < least[x])
+                least[x], low[y, x] = (
+                    distance if is_nearest else least[x],
+                    is_nearest & is_low | ~is_nearest & low[y, x],
+                )

@@ -36,7 +36,7 @@ class MaskPixels:
         counts[1:][frames] = areas(masks[frames])
         offsets = np.cumsum(counts)
         pixels = cls(offsets, *np.empty((2, offsets[-1]), np.int32))
-        run_in_ranges(_list, len(masks), read_only(masks).view(np.uint8), pixels.arrays)
+        run_in_ranges(_list, len(masks), read_only(masks), pixels.arrays)
         return pixels
 
     def __len__(self) -> int:

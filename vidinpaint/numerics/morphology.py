@@ -9,9 +9,10 @@ import numpy as np
 
 from vidinpaint.core.window import Box
 from vidinpaint.numerics.kernels import inner, kernel, read_only, run_in_ranges
+from vidinpaint.numerics.simd import first_of, load
 
 Shape = Literal["disc", "ellipse", "square"]
-BLOCK = 64  # pixels of a row that are skipped at once if none of them is marked
+BLOCK = 32  # pixels of a row that are looked at at once
 
 
 def dilate(mask: np.ndarray, radius: int, shape: Shape = "ellipse") -> np.ndarray:
@@ -22,11 +23,13 @@ def dilate(mask: np.ndarray, radius: int, shape: Shape = "ellipse") -> np.ndarra
     shape   what lies within the radius: "ellipse", the disc of OpenCV with an outline rounded outwards; "disc", by the
             exact distance between pixel centres; "square", by the larger of dx and dy. Default: "ellipse"
     """
+    if radius < 0:
+        raise ValueError(f"expected a radius of 0 or more, found {radius}")
     if not radius:
         return mask
     masks, widened = read_only(np.asarray(mask, bool)), np.zeros(mask.shape, bool)
     frames = prod(mask.shape[:-2]), *mask.shape[-2:]
-    arrays = masks.view(np.uint8).reshape(frames), _half_widths(radius, shape), widened.reshape(frames)
+    arrays = masks.reshape(frames), _half_widths(radius, shape), widened.reshape(frames)
     run_in_ranges(_widen, frames[0], *arrays)
     return widened
 
@@ -57,21 +60,25 @@ def _widen(start, stop, masks, half_widths, widened):  # type: ignore[no-untyped
 @inner
 def next_run(line, start, gap):  # type: ignore[no-untyped-def]
     """Start and stop of the next marked pixels, with gaps of up to so many; the start is the line's end if none is."""
-    while start + BLOCK <= len(line):
-        marked = np.uint8(0)
-        for x in range(BLOCK):
-            marked = np.uint8(marked | line[np.uint64(start + x)])
-        if marked:
-            break
-        start += BLOCK
-    while start < len(line) and not line[np.uint64(start)]:
-        start += 1
-    stop = x = start
-    while x < len(line) and x <= stop + gap:
-        x += 1
-        if line[np.uint64(x - 1)]:
-            stop = x
+    start = stop = again = _next(line, start, np.bool_(True))
+    while again < len(line) and again <= stop + gap:
+        stop = _next(line, again, np.bool_(False))
+        again = _next(line[: stop + gap + 1], stop, np.bool_(True))
     return start, stop
+
+
+@inner
+def _next(line, x, wanted):  # type: ignore[no-untyped-def]
+    """The first pixel of a line bool (W,), from x on, that has this value; W if none has."""
+    while x + BLOCK <= len(line):
+        marked = load(line, (x,), BLOCK)
+        lane = first_of(marked if wanted else ~marked)
+        if lane < BLOCK:
+            return x + lane
+        x += BLOCK
+    while x < len(line) and line[np.uint64(x)] != wanted:
+        x += 1
+    return x
 
 
 def changed(masks: np.ndarray) -> np.ndarray:
@@ -112,9 +119,20 @@ def areas(masks: np.ndarray) -> np.ndarray:
 
 
 def centre_of_mass(mask: np.ndarray) -> np.ndarray:
-    """float32 (2,): (x, y) of a mask bool (H, W) that is not empty."""
-    moments = cv2.moments(mask.astype(np.uint8))
-    return np.array([moments["m10"] / moments["m00"], moments["m01"] / moments["m00"]], np.float32)
+    """float32 (2,): (x, y) of a mask bool (H, W); NaN if it is empty."""
+    return np.array(_centre(read_only(np.asarray(mask, bool))), np.float32)
+
+
+@kernel
+def _centre(mask):  # type: ignore[no-untyped-def]
+    area = twice_x = total_y = 0
+    for y in range(len(mask)):
+        stop = np.int64(0)
+        while stop < mask.shape[1]:
+            start, stop = next_run(mask[y], stop, np.int64(0))
+            length = stop - start
+            area, twice_x, total_y = area + length, twice_x + length * (start + stop - 1), total_y + length * y
+    return twice_x / (2 * area), total_y / area
 
 
 def distance_outside(mask: np.ndarray) -> np.ndarray:
@@ -132,14 +150,39 @@ def distance_outside(mask: np.ndarray) -> np.ndarray:
 
 
 def parts_at(mask: np.ndarray, region: np.ndarray) -> np.ndarray:
-    """bool (H, W): the mask, and the connected parts of a region that touch it; both bool (H, W)."""
-    parts = mask | region
-    if box := bounding_box(parts):
-        count, label = cv2.connectedComponents(parts[box.slices].astype(np.uint8))
-        touching = np.zeros(count, bool)
-        touching[label[mask[box.slices]]] = True
-        parts[box.slices] = touching.take(label)
-    return np.asarray(parts)
+    """bool (H, W): the mask, and the connected parts of a region that touch it, also at a corner; both bool (H, W)."""
+    parts, runs = mask.copy(), np.empty((mask.size, 3), np.int32)  # of which little is ever touched
+    _flood(parts, np.greater(region, mask, order="C"), runs)
+    return parts
+
+
+@kernel
+def _flood(parts, left, runs):  # type: ignore[no-untyped-def]
+    """Move all that touches the parts to them, out of what is left; runs: room for row, start and stop of each."""
+    (H, W), count = parts.shape, 0
+    for y in range(H):
+        stop = np.int64(0)
+        while stop < W:
+            start, stop = next_run(parts[y], stop, np.int64(0))
+            if start == W:
+                break
+            runs[count, 0], runs[count, 1], runs[count, 2] = y, start, stop
+            count += 1
+    while count:
+        count -= 1
+        middle, first, last = runs[count, 0], max(runs[count, 1] - 1, 0), min(runs[count, 2] + 1, W)
+        for y in range(max(middle - 1, 0), min(middle + 2, H)):
+            stop = np.int64(first)
+            while stop < last:
+                start, stop = next_run(left[y], stop, np.int64(0))
+                if start >= last:
+                    break
+                while start and left[y, start - 1]:
+                    start -= 1
+                for x in range(np.uint64(start), np.uint64(stop)):
+                    parts[y, x], left[y, x] = True, False
+                runs[count, 0], runs[count, 1], runs[count, 2] = y, start, stop
+                count += 1
 
 
 def without_pinholes(mask: np.ndarray, largest: float) -> np.ndarray:

@@ -15,9 +15,10 @@ def shrunk(picture: np.ndarray, longest: int) -> np.ndarray:
 def block_means(picture: np.ndarray, side: int) -> np.ndarray:
     """The means of a picture (H, W) or (H, W, C) in blocks of side x side; the edge is repeated to complete them."""
     height, width = picture.shape[:2]
-    whole = cv2.copyMakeBorder(picture, 0, -height % side, 0, -width % side, cv2.BORDER_REPLICATE)
-    size = (whole.shape[1] // side, whole.shape[0] // side)
-    return np.asarray(cv2.resize(whole, size, interpolation=cv2.INTER_AREA))
+    if height % side or width % side:
+        picture = cv2.copyMakeBorder(picture, 0, -height % side, 0, -width % side, cv2.BORDER_REPLICATE)
+    size = (picture.shape[1] // side, picture.shape[0] // side)
+    return np.asarray(cv2.resize(picture, size, interpolation=cv2.INTER_AREA))
 
 
 def block_any(masks: np.ndarray, side: int) -> np.ndarray:

@@ -5,10 +5,11 @@ mask is written. Where they were plain background after all, the mask would end 
 are known there, so their difference is the step itself, and no edge of the scene can be mistaken for it.
 """
 
+import cv2
 import numpy as np
 
 from vidinpaint.core.clip import ReadPixels
-from vidinpaint.numerics.channels import channel_max, channel_min, per_channel, pixels_where
+from vidinpaint.numerics.channels import channel_max, channel_min, per_channel, pixels_in, pixels_where, put_pixels
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.local_mean import local_mean
 from vidinpaint.numerics.morphology import bounding_box, dilate, distance_outside
@@ -46,15 +47,19 @@ def meet_surroundings(
         if passing is not None and passing[region].any():
             untied = border & passing[region] & (channel_max(np.abs(shown - picture)) < SAME)
             picture = pixels_where(untied, push_pull(picture, mask), picture)
-        pixels[region] = np.clip(picture + _correction(shown - picture, mask, border), 0, 1)
+        if cv2.norm(shown, picture, cv2.NORM_INF, border.view(np.uint8)) >= SAME:
+            picture = picture + _correction(shown - picture, mask, border)
+        np.clip(picture, 0, 1, out=pixels[region])
 
     in_threads(meet, range(len(pixels)))
 
 
 def _correction(step: np.ndarray, mask: np.ndarray, border: np.ndarray) -> np.ndarray:
     """float32 (H, W, 3), 0 outside the mask and its border; step float32 (H, W, 3) counts only in the border."""
-    most = np.select([channel_min(step) > 0, channel_max(step) < 0], [MAX_HAZE, MAX_SHADE], MAX_STEP)
-    faint = pixels_where(border & (channel_max(np.abs(step)) < most), step, np.zeros_like(step))
+    steps, faint = pixels_in(step, border), np.zeros_like(step)
+    lowest, highest = channel_min(steps), channel_max(steps)
+    is_faint = np.maximum(-lowest, highest) < np.where(lowest > 0, MAX_HAZE, np.where(highest < 0, MAX_SHADE, MAX_STEP))
+    put_pixels(faint, np.flatnonzero(border)[is_faint], steps[is_faint])
     mean = local_mean(faint, border, SIGMA)
     fading = mask * np.exp((1 - distance_outside(mask)) / REACH) + border
     return np.asarray(push_pull(mean, border) * per_channel(fading))

@@ -9,7 +9,7 @@ import numpy as np
 
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.flow.downscaling import downscaled
-from vidinpaint.numerics.channels import channel_mean
+from vidinpaint.numerics.channels import channel_mean, pixels_in
 from vidinpaint.numerics.local_mean import local_mean
 from vidinpaint.numerics.mask_pixels import MaskPixels
 from vidinpaint.numerics.morphology import dilate, parts_at
@@ -36,7 +36,7 @@ def stained(pixels: np.ndarray, masks: np.ndarray, flow: FlowPair) -> np.ndarray
     weights = candidate_weights(candidates)
     change, found = np.zeros(hidden.shape, np.float32), np.zeros_like(hidden)
     change[hidden], found[hidden] = (
-        channel_mean(fuse(candidates, weights) - small.reshape(-1, 3).compress(hidden.ravel(), 0)),
+        channel_mean(fuse(candidates, weights) - pixels_in(small, hidden)),
         has_any(weights),
     )
     return np.stack(in_threads(lambda one: _connected(*one), zip(masks, change, found & ~covered)))

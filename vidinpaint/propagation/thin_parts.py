@@ -7,12 +7,14 @@ Both are tested on known pixels close by, in every frame:
 - smooth interpolation, by its error on known pixels under a shifted copy of the mask.
 """
 
+from math import ceil
+
 import cv2
 import numpy as np
 
 from vidinpaint.numerics.channels import channel_mean, per_channel, pixels_where
 from vidinpaint.numerics.laplace import ROUGH, smooth_interpolation
-from vidinpaint.numerics.morphology import bounding_box, changed, distance_outside, parts_at
+from vidinpaint.numerics.morphology import bounding_box, changed, dilate, distance_outside, parts_at
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.propagation.motion_choice import follows_object
 
@@ -32,7 +34,8 @@ def thin_parts(masks: np.ndarray, height: int) -> np.ndarray:
     """
 
     def thin(mask: np.ndarray) -> np.ndarray:
-        return np.asarray(mask & ~parts_at(distance_outside(mask) > MAX_DEPTH * height, mask))
+        left = mask & ~parts_at(~dilate(~mask, ceil(MAX_DEPTH * height), "disc"), mask)  # quickly, what is clearly deep
+        return np.asarray(left & ~parts_at(distance_outside(left) > MAX_DEPTH * height, left))
 
     new = changed(masks)
     return np.stack(in_threads(thin, masks[new]))[np.cumsum(new) - 1]

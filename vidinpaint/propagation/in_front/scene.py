@@ -22,7 +22,7 @@ class Scene:
 
     def __init__(self, frames: np.ndarray, masks: np.ndarray, background: np.ndarray) -> None:
         self._frames, self.masks, self._background = frames, masks, background
-        self.centres = np.array([centre_of_mass(mask) if mask.any() else (np.nan, np.nan) for mask in masks])
+        self.centres = np.array([centre_of_mass(mask) for mask in masks])
 
     def __len__(self) -> int:
         return len(self.masks)

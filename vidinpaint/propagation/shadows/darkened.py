@@ -8,12 +8,13 @@ frames just before and after, carried along with the object, decides where no ot
 wherever the frame is darker: so its tip does not blink. Amid `Clutter`, more is asked, except right under the object.
 """
 
+from collections.abc import Callable, Iterable
 from typing import NamedTuple
 
 import cv2
 import numpy as np
 
-from vidinpaint.numerics.channels import channel_max, channel_mean
+from vidinpaint.numerics.channels import channel_max, channel_mean, pixels_in
 from vidinpaint.numerics.kernels import kernel, read_only
 from vidinpaint.numerics.lower_parts import HALF, QUARTER, lower_parts
 from vidinpaint.numerics.median import median
@@ -75,10 +76,9 @@ def shadows(
         lambda t: _darkening(frames[t], background[t], compared[t], _in_contact(masks[t]) & ~others[t]),
         range(len(masks)),
     )
-    depth, possible = (np.stack(each, 1) for each in zip(*darkenings))
-    share = _around(compared) + 1e-3
-    broad, tips = in_threads(lambda size: possible[size] & _is_significant(depth[size], share), range(2))
-    found = np.stack(in_threads(lambda one: parts_at(*one), zip(broad, tips)))
+    share = _around(lambda one: one.astype(np.float32), compared) + 1e-3
+    limits = in_threads(lambda size: _least_depth([one.depth[size] for one in darkenings], share), range(2))
+    found = np.stack(in_threads(lambda one: _significant(*one), zip(darkenings, *limits)))
     votes = found.view(np.int8) - (seen & ~found)
     centres, usual = centres_of(masks), _usual_brightness(frames, background, found)
     clutter = Clutter(found, seen, centres)
@@ -101,7 +101,7 @@ def shadows(
 
 def _usual_brightness(frames: np.ndarray, background: np.ndarray, found: np.ndarray) -> float:
     """That of the shadows that were found; 0 unless it tells them from their ground."""
-    dark, lit = (channel_mean(each.reshape(-1, 3).compress(found.ravel(), 0)) for each in (frames, background))
+    dark, lit = (channel_mean(pixels_in(each, found)) for each in (frames, background))
     return float(median(dark)) if len(dark) and median(dark) < DISTINCT * median(lit) else 0.0
 
 
@@ -247,19 +247,26 @@ def _fit_gains(frame, background, compared, means, placed_depth, is_grey, left):
                 depth[top + y, first + x] = np.log((mean[7] + np.float32(1e-5)) / (mean[6] + np.float32(1e-5)))
 
 
-def _is_significant(depth: np.ndarray, compared: np.ndarray) -> np.ndarray:
-    """bool (T, H, W): depths, float32 (T, H, W), beyond those of chance; the negative ones tell how large these are.
+def _significant(darkening: _Darkening, *limits: np.ndarray) -> np.ndarray:
+    """bool (H, W): what is deeper than the `_least_depth` of broad neighbourhoods, with the tips of it."""
+    broad, tips = (
+        possible & (depth > cv2.resize(limit, depth.shape[::-1])) for depth, possible, limit in zip(*darkening, limits)
+    )
+    return parts_at(broad, tips)
+
+
+def _least_depth(depths: Iterable[np.ndarray], compared: np.ndarray) -> np.ndarray:
+    """float32 (T, h, w): what is beyond chance in each block; the negative ones of T depths (H, W) tell that.
 
     compared  the share of the pixels that are, by `_around`
     """
-    variance = 2 * _around(np.square(np.minimum(depth, 0))) / compared
-    least = np.maximum(DEVIATIONS * np.sqrt(np.maximum(variance, 0)), -np.log(MAX_GAIN), dtype=np.float32)
-    return np.stack([one > cv2.resize(limit, one.shape[::-1]) for one, limit in zip(depth, least)])
+    variance = 2 * _around(lambda depth: np.square(np.minimum(depth, 0)), depths) / compared
+    return np.asarray(np.maximum(DEVIATIONS * np.sqrt(np.maximum(variance, 0)), -np.log(MAX_GAIN), dtype=np.float32))
 
 
-def _around(values: np.ndarray) -> np.ndarray:
-    """float32 (T, h, w): the means of values (T, H, W) around each block, and over the neighbouring frames."""
-    blocks = np.stack(in_threads(lambda one: _average(block_means(one.astype(np.float32), BLOCK), AROUND), values))
+def _around(measure: Callable[[np.ndarray], np.ndarray], frames: Iterable[np.ndarray]) -> np.ndarray:
+    """float32 (T, h, w): the means of a measure (H, W) around each block, and over the neighbouring frames."""
+    blocks = np.stack(in_threads(lambda one: _average(block_means(measure(one), BLOCK), AROUND), frames))
     return np.asarray(cv2.blur(blocks.reshape(len(blocks), -1), (1, 2 * NEIGHBOURS + 1)).reshape(blocks.shape))
 
 

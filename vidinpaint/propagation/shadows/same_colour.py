@@ -10,7 +10,7 @@ from typing import NamedTuple
 import cv2
 import numpy as np
 
-from vidinpaint.numerics.channels import channel_max, channel_mean, channel_min
+from vidinpaint.numerics.channels import channel_max, channel_mean, channel_min, pixels_in
 from vidinpaint.numerics.lower_parts import QUARTER, lower_parts
 from vidinpaint.numerics.morphology import dilate, parts_at
 from vidinpaint.numerics.threads import in_threads
@@ -55,7 +55,7 @@ def of_same_colour(frames: np.ndarray, background: np.ndarray, masks: np.ndarray
     masks               bool (T, H, W), True = the object that is removed
     found               bool (T, H, W): shadows, where `background` is known
     """
-    dark, lit = (each.reshape(-1, 3).compress(found.ravel(), 0) for each in (frames, background))
+    dark, lit = (pixels_in(each, found) for each in (frames, background))
     deep = channel_mean(dark) < MAX_GAIN * channel_mean(lit)
     if np.count_nonzero(deep) < MIN_SAMPLES:
         return np.zeros_like(masks)

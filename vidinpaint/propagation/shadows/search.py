@@ -2,15 +2,15 @@
 
 from typing import NamedTuple
 
+import cv2
 import numpy as np
 
 from vidinpaint.flow.estimate import FlowAround, background_flow, flow_around, passing_by, plane_flows
 from vidinpaint.flow.masked_dis import MaskedDis
-from vidinpaint.numerics.channels import pixels_where
 from vidinpaint.numerics.laplace import interpolate_in_place
 from vidinpaint.numerics.lower_parts import HALF, lower_parts
 from vidinpaint.numerics.morphology import dilate
-from vidinpaint.numerics.threads import frame_by_frame, in_threads
+from vidinpaint.numerics.threads import in_threads
 from vidinpaint.propagation.propagate import STRICT, propagate_once
 from vidinpaint.propagation.resting import propagate_at_rest
 from vidinpaint.propagation.shadows.darkened import lying_under, mistaken_shadows, shadows, thinnest_shadows
@@ -72,7 +72,7 @@ def find_shadows(
         joined = masks | found
         near = dilate(joined, reach)
         hidden = near | others | covered
-        pixels, unknown = frame_by_frame(_blanked, frames, hidden)[0], hidden.copy()
+        pixels, unknown = _blanked(frames, hidden), hidden.copy()
         propagate_at_rest(pixels, unknown)
         missing = unknown & ~joined & searched  # what is under the masks is not compared
         if missing.any():
@@ -101,8 +101,10 @@ def find_shadows(
     return found, gain
 
 
-def _blanked(frames: np.ndarray, hidden: np.ndarray) -> tuple[np.ndarray]:
-    return (pixels_where(hidden, np.zeros_like(frames), frames),)
+def _blanked(frames: np.ndarray, hidden: np.ndarray) -> np.ndarray:
+    pixels = np.zeros(frames.shape, np.float32)
+    in_threads(lambda t: cv2.copyTo(frames[t], (~hidden[t]).view(np.uint8), pixels[t]), range(len(frames)))
+    return pixels
 
 
 def _lower_halves(masks: np.ndarray) -> np.ndarray:

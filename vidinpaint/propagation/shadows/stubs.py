@@ -8,6 +8,7 @@ goes on beyond the reach, and is left alone; a dark stone that touches the feet 
 import cv2
 import numpy as np
 
+from vidinpaint.core.window import Box
 from vidinpaint.numerics.channels import channel_max, channel_mean, channel_min
 from vidinpaint.numerics.lower_parts import QUARTER, lower_parts
 from vidinpaint.numerics.morphology import bounding_box, dilate, parts_at
@@ -50,13 +51,14 @@ def _stubs(frame: np.ndarray, mask: np.ndarray, seen: np.ndarray, reach: int) ->
     frame, mask, seen = frame[region], mask[region], seen[region]
     brightness = np.where(mask, 0, channel_mean(frame))
     dark = (brightness < MAX_GAIN * cv2.morphologyEx(brightness, cv2.MORPH_CLOSE, THICKEST)) & ~mask
-    elsewhere = ~dilate(mask, reach - 1) | ~lower_parts(mask, QUARTER)
+    elsewhere = ~dilate(mask, max(0, reach - 1)) | ~lower_parts(mask, QUARTER)
     dark &= parts_at(dilate(mask, 1), dark) & ~parts_at(dark & elsewhere, dark)
     _, labels, stats, _ = cv2.connectedComponentsWithStats(dark.view(np.uint8))
     for label in 1 + np.flatnonzero(stats[1:, cv2.CC_STAT_AREA] >= MIN_PIXELS):
-        spot = labels == label
-        if seen[spot].mean() < 0.5 and _is_shadow(frame, spot, mask):
-            stubs[region] |= spot
+        near = Box(*stats[label, :4].tolist()).expanded(2 * BORDER, 2 * BORDER, *mask.shape[::-1]).slices
+        spot = labels[near] == label
+        if seen[near][spot].mean() < 0.5 and _is_shadow(frame[near], spot, mask[near]):
+            stubs[region][near] |= spot
     return stubs
 
 

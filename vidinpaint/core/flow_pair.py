@@ -2,7 +2,6 @@
 
 from dataclasses import dataclass, replace
 from functools import cached_property
-from itertools import pairwise
 from typing import NamedTuple
 
 import numpy as np
@@ -18,19 +17,30 @@ _PER_PAIR = ("forward", "backward", "forward_error", "backward_error", "static")
 
 def camera_motion(flow: np.ndarray) -> np.ndarray:
     """float32 (P, 2): the median motion in pixels per frame of each field of float32 flow (P, H, W, 2)."""
-    samples = np.moveaxis(flow[:, ::GRID, ::GRID], 3, 1)
-    count = samples[0, 0].size if len(flow) else 1
-    ordered = np.sort(samples.reshape(-1, 2, count))  # several times faster than `np.median`
+    samples = np.moveaxis(sampled_flow(flow, GRID), 3, 1)
+    return _medians(samples.reshape(-1, 2, samples[0, 0].size if len(flow) else 1))
+
+
+def sampled_flow(flow: np.ndarray, every: int) -> np.ndarray:
+    """A copy of flow[:, ::every, ::every]; as complex numbers, NumPy copies its vectors five times as fast."""
+    vectors = np.ascontiguousarray(flow, np.float32).view(np.complex64)
+    return vectors[:, ::every, ::every].copy().view(np.float32)
+
+
+def _jerks(changes: np.ndarray) -> np.ndarray:
+    """(P,): pixels per frame, in the median, by which changes of flow (P, h, w, 2) roll or zoom; 0 unless all does."""
+    places = np.indices(changes.shape[1:3]).reshape(2, -1)
+    own = np.ascontiguousarray(np.moveaxis(changes, 3, 1)).reshape(-1, 2, places.shape[1])
+    places, own = (each - each.mean(-1, np.float32, keepdims=True) for each in (places.astype(np.float32), own))
+    affine = own @ places.T / np.maximum(np.square(places).sum(1), 1) @ places  # x and y are orthogonal
+    jerk, left = (_medians(np.sqrt(np.square(each).sum(1))) for each in (affine, own - affine))
+    return np.where(left < MAX_UNEXPLAINED * jerk, jerk, 0)
+
+
+def _medians(values: np.ndarray) -> np.ndarray:
+    """Along the last axis; several times faster than `np.median`."""
+    ordered, count = np.sort(values), values.shape[-1]
     return np.asarray((ordered[..., (count - 1) // 2] + ordered[..., count // 2]) / 2, np.float32)
-
-
-def _jerk(change: np.ndarray) -> float:
-    """Pixels per frame, in the median, by which a change of flow (h, w, 2) rolls or zooms; 0 unless all of it does."""
-    places = np.indices(change.shape[:2]).reshape(2, -1).T
-    places, own = places - places.mean(0), change.reshape(-1, 2) - change.mean((0, 1))
-    affine = places @ (places.T @ own / np.maximum(np.square(places).sum(0), 1)[:, None])  # x and y are orthogonal
-    jerk, left = (float(np.median(np.hypot(*each.T))) for each in (affine, own - affine))
-    return jerk if left < MAX_UNEXPLAINED * jerk else 0.0
 
 
 @dataclass(frozen=True)
@@ -69,6 +79,8 @@ class FlowPair:
         ):
             if getattr(self, name).shape != shape:
                 raise ValueError(f"expected {name} of shape {shape}, found {getattr(self, name).shape}")
+        for name in _PER_PAIR[:-1]:  # as kernels read them
+            object.__setattr__(self, name, np.ascontiguousarray(getattr(self, name), np.float32))
 
     @classmethod
     def zero(cls, T: int, height: int, width: int) -> "FlowPair":
@@ -99,15 +111,15 @@ class FlowPair:
 
     def halved(self) -> "FlowPair":
         """The flow of frames of half the size, rounded up; without `passing`."""
-        every = slice(None, None, 2 if self.step == 1 else 1)
-        forward, backward, *errors = (
-            np.ascontiguousarray(values[:, every, every])
-            for values in (self.forward, self.backward, self.forward_error, self.backward_error)
-        )
-        return FlowPair(forward / 2, backward / 2, errors[0], errors[1], self.static, max(1, self.step // 2))
+        every = 2 if self.step == 1 else 1
+        forward, backward = (sampled_flow(flow, every) / 2 for flow in (self.forward, self.backward))
+        errors = self.forward_error[:, ::every, ::every], self.backward_error[:, ::every, ::every]
+        return FlowPair(forward, backward, *errors, self.static, max(1, self.step // 2))
 
     def placed(self, box: Box, height: int, width: int) -> "FlowPair":
         """The flow in a frame of height x width samples of which this is the box; around it nothing may be followed."""
+        if self.forward.shape[1:3] == (height, width):
+            return self
         pairs, region = len(self.static), (slice(None), *box.slices)
         forward, backward = (np.zeros((pairs, height, width, 2), np.float32) for _ in range(2))
         forward[region], backward[region] = self.forward, self.backward
@@ -136,8 +148,8 @@ class FlowPair:
     @cached_property
     def shake(self) -> np.ndarray:
         """float32 (T - 1,), pixels per frame: how far roll or zoom differ from those of the pair before or after."""
-        samples, jerks = self.forward[:, :: 2 * GRID, :: 2 * GRID], np.zeros(len(self.forward) + 1, np.float32)
-        jerks[1:-1] = [_jerk(after - before) for before, after in pairwise(samples)]
+        jerks = np.zeros(len(self.forward) + 1, np.float32)
+        jerks[1:-1] = _jerks(np.diff(sampled_flow(self.forward, 2 * GRID), axis=0))
         return np.asarray(np.maximum(jerks[:-1], jerks[1:]))
 
     @property

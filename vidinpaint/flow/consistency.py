@@ -7,7 +7,8 @@ e = |f(x) + b(x + f(x))|^2 / (a (|f|^2 + |b|^2) + slack), a = 0.01, slack = 0.5 
 import numpy as np
 
 from vidinpaint.numerics.kernels import kernel, run_in_ranges
-from vidinpaint.numerics.warping import bilinear_vector
+from vidinpaint.numerics.lane_warping import cell_at, is_inside, lanes_from, motion_at, store_from
+from vidinpaint.numerics.simd import LANES, gather, where
 
 INCONSISTENT = np.float32(1e9)  # error where the flow leaves the picture; above every threshold
 
@@ -26,19 +27,13 @@ def forward_backward_error(ahead: np.ndarray, behind: np.ndarray, slack: float =
 
 @kernel
 def _measure(start, stop, ahead, behind, slack, every, error):  # type: ignore[no-untyped-def]
-    bottom, right = np.float32(ahead.shape[1] - 1), np.float32(ahead.shape[2] - 1)
+    (_, H, W, _), (_, rows, columns) = ahead.shape, error.shape
     for pair in range(start, stop):
-        there, back, errors = ahead[pair], behind[pair], error[pair]
-        for row in range(errors.shape[0]):
-            for column in range(errors.shape[1]):
-                y, x = np.uint32(row * every), np.uint32(column * every)
-                fx, fy = there[y, x, 0], there[y, x, 1]
-                at_x, at_y = np.float32(x) + fx, np.float32(y) + fy
-                if fx == 0 and fy == 0 and back[y, x, 0] == 0 and back[y, x, 1] == 0:
-                    errors[row, column] = 0
-                elif at_x < 0 or at_y < 0 or at_x > right or at_y > bottom:
-                    errors[row, column] = INCONSISTENT
-                else:
-                    bx, by = bilinear_vector(back, at_x, at_y)
-                    square = (fx + bx) ** 2 + (fy + by) ** 2
-                    errors[row, column] = square / (np.float32(0.01) * (fx * fx + fy * fy + bx * bx + by * by) + slack)
+        for row in range(rows):
+            for first in range(0, columns, LANES):
+                x, y = lanes_from(first, columns) * every, row * every
+                fx, fy = gather(ahead, (pair, y, 0, 0), x, 2)
+                bx, by = motion_at(behind[pair], cell_at(x + fx, y + fy, H, W))
+                square = (fx + bx) * (fx + bx) + (fy + by) * (fy + by)
+                found = square / (0.01 * (fx * fx + fy * fy + bx * bx + by * by) + slack)
+                store_from(error[pair, row], first, where(is_inside(x + fx, y + fy, H, W), found, INCONSISTENT))

@@ -7,9 +7,8 @@ incomplete blocks are completed by repeating the edge.
 
 import numpy as np
 
-from vidinpaint.numerics.channels import per_channel
-from vidinpaint.numerics.resampling import block_means
-from vidinpaint.numerics.threads import frame_by_frame
+from vidinpaint.numerics.kernels import kernel, read_only, run_in_ranges
+from vidinpaint.numerics.simd import filled, load, store
 
 MIN_KNOWN = 0.5  # share of the pixels of a block
 LONGEST = 960  # pixels: the motion of frames with a longer side is estimated on downscaled frames
@@ -34,12 +33,25 @@ def downscaled(frames: np.ndarray, masks: np.ndarray, steps: int) -> tuple[np.nd
     """
     if not steps:
         return frames, masks
-
-    def small(frame: np.ndarray, mask: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
-        known = (~mask[0]).astype(np.float32)
-        weight = block_means(known, 1 << steps)[None]
-        means = block_means(frame[0] * per_channel(known), 1 << steps)
-        return means / per_channel(np.maximum(weight, MIN_KNOWN)), weight < MIN_KNOWN
-
-    means, unknown = frame_by_frame(small, frames, masks)
+    side = 1 << steps
+    shape = masks[:, ::side, ::side].shape
+    means, unknown = np.empty((*shape, 3), np.float32), np.empty(shape, bool)
+    run_in_ranges(_average, len(masks), read_only(frames), read_only(masks), side, means, unknown)
     return means, unknown
+
+
+@kernel
+def _average(start, stop, frames, masks, side, means, unknown):  # type: ignore[no-untyped-def]
+    _, H, W = masks.shape
+    for t in range(start, stop):
+        for row in range(unknown.shape[1]):
+            for column in range(unknown.shape[2]):
+                total, count = filled(0.0, 3), 0
+                for top in range(row * side, (row + 1) * side, 2):
+                    for left in range(column * side, (column + 1) * side, 2):
+                        for corner in range(4):  # four at a time: the usual block needs no loop
+                            y, x = np.uint64(min(top + corner // 2, H - 1)), np.uint64(min(left + corner % 2, W - 1))
+                            if not masks[t, y, x]:
+                                total, count = total + load(frames, (t, y, x, 0), 3), count + 1
+                store(means, (t, row, column, 0), total / max(count, MIN_KNOWN * side * side))
+                unknown[t, row, column] = count < MIN_KNOWN * side * side

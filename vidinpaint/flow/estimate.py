@@ -15,7 +15,7 @@ from vidinpaint.flow.consistency import forward_backward_error
 from vidinpaint.flow.disturbance import disturbed_region
 from vidinpaint.flow.inertia import add_inertia
 from vidinpaint.flow.interface import FlowMethod
-from vidinpaint.flow.parallax import with_parallax
+from vidinpaint.flow.parallax import add_parallax
 from vidinpaint.flow.partly_hidden import keep_partly_hidden
 from vidinpaint.flow.passing_things import passing_things
 from vidinpaint.flow.plain_places import plain_places
@@ -24,7 +24,7 @@ from vidinpaint.flow.reaching_out import reaching_out
 from vidinpaint.flow.static_pairs import static_pairs
 from vidinpaint.flow.trajectory_completion import NO_GUESS, join_sides
 from vidinpaint.flow.unreliable_flow import NEAR, unreliable_flow
-from vidinpaint.numerics.channels import lengths, pixels_where
+from vidinpaint.numerics.channels import lengths
 from vidinpaint.numerics.laplace import interpolate_in_place
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import in_threads
@@ -186,7 +186,8 @@ def _alone(
     near, replaced = dilate(masks, distance), dilate(masks, 2 * NEAR)
 
     def replace_near(plane: np.ndarray, flow: np.ndarray, near: np.ndarray, replaced: np.ndarray) -> None:
-        plane[:] = pixels_where(replaced, with_parallax(plane[None], flow[None], near[None], sigma)[0], flow)
+        add_parallax(plane, flow, near, sigma)
+        cv2.copyTo(flow, (~replaced).view(np.uint8), plane)
 
     forward, backward = background
     ways = zip(forward, around.forward, near, replaced), zip(backward, around.backward, near[1:], replaced[1:])

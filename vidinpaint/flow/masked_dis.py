@@ -14,8 +14,9 @@ import numpy as np
 
 from vidinpaint.core.settings import setting
 from vidinpaint.flow.interface import FlowMethod
-from vidinpaint.flow.inverse_search import PATCH, runs_of, searched
+from vidinpaint.flow.inverse_search import PATCH, planes_of, searched
 from vidinpaint.flow.masked_refinement import refined_where_known
+from vidinpaint.numerics.kernels import kernel, read_only
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.morphology import bounding_box, dilate
 from vidinpaint.numerics.resampling import resized_flow
@@ -129,7 +130,7 @@ class MaskedDis(FlowMethod):
         if min(near[seen].shape) < PATCH:
             return
         levels = [next(_levels(frame[seen], mask[seen], 0)) for frame, mask in zip(frames, masks)]
-        pictures, is_small = [runs_of(*level) for level in levels], near[seen].size <= SMALL
+        pictures, is_small = [planes_of(*level) for level in levels], near[seen].size <= SMALL
         stride = self.stride if is_small else max(self.stride, FINE_STRIDE)
         for way, flow in enumerate(flows):
             flow[seen] += push_pull(*searched(pictures[way], pictures[1 - way], flow[seen], stride, near[seen]))
@@ -141,7 +142,7 @@ def _improved(levels: Sequence[_Level], flows: list[np.ndarray], stride: int, ro
     """Flow forward and backward between one level of two frames, from guesses of it."""
     if levels[0].grey.size > LARGE:
         stride, rounds = max(stride, FINE_STRIDE), min(rounds, FEW_ROUNDS)
-    pictures, everywhere = [runs_of(*level) for level in levels], np.ones(levels[0].grey.shape, bool)
+    pictures, everywhere = [planes_of(*level) for level in levels], np.ones(levels[0].grey.shape, bool)
     found = [searched(pictures[way], pictures[1 - way], flow, stride, everywhere) for way, flow in enumerate(flows)]
     flows = [push_pull(flow + change, known) if known.any() else flow for flow, (change, known) in zip(flows, found)]
     return [_smoothed(levels[way], levels[1 - way], flow, rounds) for way, flow in enumerate(flows)]
@@ -155,9 +156,8 @@ def _levels(frame: np.ndarray, mask: np.ndarray, finest: int) -> Iterator[_Level
     """The pyramid of a frame float32 (H, W, 3) in [0, 1], finest level first; masked pixels are left out."""
     height, width = mask.shape
     coarsest = min(round(np.log2(max(height, width) / COARSEST)), int(np.log2(min(height, width) / PATCH)))
-    grey = cv2.cvtColor(frame, cv2.COLOR_RGB2GRAY) * 255
-    grey[mask] = 0
-    share = (~mask).astype(np.float32)
+    grey, share = np.empty((2, height, width), np.float32)
+    _known_grey(read_only(frame).reshape(-1), read_only(mask).reshape(-1), grey.reshape(-1), share.reshape(-1))
     for halvings in range(finest, max(finest, coarsest) + 1):
         size = max(PATCH, width >> halvings), max(PATCH, height >> halvings)
         if size != grey.shape[::-1]:
@@ -166,3 +166,12 @@ def _levels(frame: np.ndarray, mask: np.ndarray, finest: int) -> Iterator[_Level
         known = share > MIN_KNOWN
         mean = push_pull((grey / np.maximum(share, MIN_KNOWN))[..., None], known)[..., 0]
         yield _Level(mean, known.astype(np.float32))
+
+
+@kernel
+def _known_grey(frame, mask, grey, share):  # type: ignore[no-untyped-def]
+    """All flat: grey levels by BT.601, and 1; both 0 under the mask."""
+    red, green, blue = np.float32(0.299 * 255), np.float32(0.587 * 255), np.float32(0.114 * 255)
+    for k in range(len(mask)):
+        level = red * frame[3 * k] + green * frame[3 * k + 1] + blue * frame[3 * k + 2]
+        grey[k], share[k] = np.float32(0) if mask[k] else level, not mask[k]

@@ -9,7 +9,8 @@ rows, so that every loop is compiled to vector instructions.
 import numpy as np
 
 from vidinpaint.numerics.kernels import vector_inner, vector_kernel
-from vidinpaint.numerics.warping import around
+from vidinpaint.numerics.lane_warping import cell_at, lanes_from, store_from, value_at
+from vidinpaint.numerics.simd import LANES, gather
 
 SMOOTHNESS, GREY, GRADIENT = np.float32(20), np.float32(5), np.float32(10)  # weights of the terms
 SWEEPS = 10  # of relaxation, in each round; an even number
@@ -59,15 +60,14 @@ def _compare(pictures, flow, mean, difference, compared):  # type: ignore[no-unt
     first, second, known, other = pictures
     H, W = first.shape
     for j in range(H + 2 * BORDER):
-        for i in range(W + 2 * BORDER):
-            y, x = np.uint32(min(max(j - BORDER, 0), H - 1)), np.uint32(min(max(i - BORDER, 0), W - 1))
-            at_x = min(max(np.float32(0), np.float32(x) + flow[y, x, 0]), np.float32(W - 1))
-            at_y = min(max(np.float32(0), np.float32(y) + flow[y, x, 1]), np.float32(H - 1))
-            x0, y0, x1, y1, a, b, c, d = around(at_x, at_y, H, W)
-            moved = a * second[y0, x0] + b * second[y0, x1] + c * second[y1, x0] + d * second[y1, x1]
-            share = a * other[y0, x0] + b * other[y0, x1] + c * other[y1, x0] + d * other[y1, x1]
-            mean[j, i], difference[j, i] = (first[y, x] + moved) * np.float32(0.5), moved - first[y, x]
-            compared[j, i] = known[y, x] if share > np.float32(0.99) else np.float32(0)
+        for i in range(0, W + 2 * BORDER, LANES):
+            x, y = max(lanes_from(i - BORDER, W), 0), min(max(j - BORDER, 0), H - 1)
+            (u, v), (own,) = gather(flow, (y, 0, 0), x, 2), gather(first, (y, 0), x, 1)
+            cell = cell_at(x + u, y + v, H, W)
+            moved = value_at(second, cell)
+            store_from(mean[j], i, (own + moved) * 0.5)
+            store_from(difference[j], i, moved - own)
+            store_from(compared[j], i, gather(known, (y, 0), x, 1)[0] * (value_at(other, cell) > 0.99))
 
 
 @vector_inner

@@ -44,8 +44,7 @@ def keep_partly_hidden(
     def keep(t: int) -> None:
         if masks[t].any() and partner_masks[t].any():
             shift = centre_of_mass(partner_masks[t]) - centre_of_mass(masks[t])
-            error = np.sqrt(forward_backward_error(flow[t : t + 1], opposite[t : t + 1], slack=1.0)[0])
-            things = _things(background[t], flow[t], error, masks[t], shift, passing[t])
+            things = _things(background[t], flow[t], opposite[t], masks[t], shift, passing[t])
             cv2.copyTo(flow[t], things.view(np.uint8), background[t])
 
     in_threads(keep, np.flatnonzero(lengths(camera_motion(background)) < FAST_CAMERA).tolist())
@@ -54,26 +53,27 @@ def keep_partly_hidden(
 def _things(
     background: np.ndarray,
     flow: np.ndarray,
-    error: np.ndarray,
+    opposite: np.ndarray,
     mask: np.ndarray,
     shift: np.ndarray,
     passing: np.ndarray,
 ) -> np.ndarray:
-    """bool (H, W): those of one picture.
-
-    error float32 (H, W): pixels by which the opposite flow misses, about; shift float32 (2,): the motion of the mask.
-    """
+    """bool (H, W): those of one picture; shift float32 (2,): the motion of the mask."""
     speed = own_speed(flow, background, MIN_MOTION, MIN_SHARE)
     moving = cv2.morphologyEx((speed > 0).view(np.uint8), cv2.MORPH_OPEN, GRAIN)
-    count, label = cv2.connectedComponents(moving)
     ring = np.flatnonzero(dilate(mask, RING[1]) & ~dilate(mask, RING[0]) & moving.view(bool))
+    if len(ring) <= MIN_PIXELS:
+        return np.zeros_like(mask)
+    count, label = cv2.connectedComponents(moving)
     speed, motion = speed.take(ring), flow.reshape(-1, 2).take(ring, 0)
     hidden = np.bincount(label[mask], minlength=count)
-    in_view, like_mask, passes, confirmed = (
+    in_view, like_mask, passes = (
         np.bincount(label.take(ring), counted, count)
-        for counted in (None, lengths(motion - shift) < speed, passing.take(ring), error.take(ring) < MAX_ERROR * speed)
+        for counted in (None, lengths(motion - shift) < speed, passing.take(ring))
     )
     is_thing = in_view > np.maximum(MIN_PIXELS, MIN_IN_VIEW * hidden)
     is_thing &= (like_mask < MOST_LIKE_MASK * in_view) & (passes <= MOST_PASSING * in_view)
-    is_thing &= confirmed > MIN_CONFIRMED * in_view
+    if is_thing.any():
+        missed = np.sqrt(forward_backward_error(flow[None], opposite[None], slack=1.0).take(ring))  # pixels, about
+        is_thing &= np.bincount(label.take(ring), missed < MAX_ERROR * speed, count) > MIN_CONFIRMED * in_view
     return dilate(is_thing.take(label), EDGE) if is_thing.any() else np.zeros_like(mask)

@@ -10,6 +10,7 @@ from collections.abc import Sequence
 import cv2
 import numpy as np
 
+from vidinpaint.core.flow_pair import sampled_flow
 from vidinpaint.flow.own_motion import own_speed
 from vidinpaint.numerics.channels import lengths, pixels_where
 from vidinpaint.numerics.morphology import dilate
@@ -48,8 +49,7 @@ def passing_things(
 
 def _sampled_motion(flow: np.ndarray, background: np.ndarray, near: np.ndarray) -> tuple[np.ndarray, ...]:
     """Samples of the flow; of own motion, zero near the masks; and of where anything moves by itself."""
-    columns = np.arange(0, flow.shape[2], GRID)  # `take` copies vectors faster than a slice does
-    flow, background = (each[:, ::GRID].take(columns, 2) for each in (flow, background))
+    flow, background = sampled_flow(flow, GRID), sampled_flow(background, GRID)
     moving = own_speed(flow, background, MIN_MOTION, MIN_SHARE) > 0
     return flow, pixels_where(moving & ~near, flow - background, np.zeros_like(flow)), moving
 

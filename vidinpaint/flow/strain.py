@@ -10,22 +10,31 @@ import numpy as np
 
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.numerics.kernels import inner, kernel, read_only
+from vidinpaint.numerics.lane_warping import lanes_from
+from vidinpaint.numerics.simd import LANES, any_of, filled, gather, lane_numbers, prefetch, root, total, whole
+from vidinpaint.numerics.warping import AHEAD
 
 SPAN = 3  # samples of the flow to each side, between which it is compared
 ELASTIC = np.float32(0.05)  # per frame, which does not count: noise of the flow, parallax, a zoom of 2.5 %
-HALF = np.float32(0.5)
 
 
 @inner
 def strain_at(field, x, y, step):  # type: ignore[no-untyped-def]
-    """For kernels: that of flow (h, w, 2) at a place among its samples, which are `step` pixels apart."""
+    """For kernels: that of flow (h, w, 2) at vectors of places among its samples, which are `step` pixels apart."""
     rows, columns, _ = field.shape
-    column, row = int(x + HALF), int(y + HALF)
-    left, i, right = np.uint32(max(column - SPAN, 0)), np.uint32(column), np.uint32(min(column + SPAN, columns - 1))
-    above, j, below = np.uint32(max(row - SPAN, 0)), np.uint32(row), np.uint32(min(row + SPAN, rows - 1))
-    across = np.sqrt((field[j, right, 0] - field[j, left, 0]) ** 2 + (field[j, right, 1] - field[j, left, 1]) ** 2)
-    down = np.sqrt((field[below, i, 0] - field[above, i, 0]) ** 2 + (field[below, i, 1] - field[above, i, 1]) ** 2)
-    return max((across + down) / np.float32(2 * SPAN * step) - ELASTIC, np.float32(0))
+    column, row = whole(x + 0.5), whole(y + 0.5)
+    left, right = max(column - SPAN, 0), min(column + SPAN, columns - 1)
+    above, below = max(row - SPAN, 0), min(row + SPAN, rows - 1)
+    prefetch(field, (below[0] + AHEAD, column[0], 0))
+    across = _difference(field, row * columns + left, row * columns + right)
+    down = _difference(field, above * columns + column, below * columns + column)
+    return max((across + down) / (2 * SPAN * step) - ELASTIC, 0)
+
+
+@inner
+def _difference(field, one, other):  # type: ignore[no-untyped-def]
+    (u, v), (other_u, other_v) = gather(field, (0, 0, 0), one, 2), gather(field, (0, 0, 0), other, 2)
+    return root((other_u - u) * (other_u - u) + (other_v - v) * (other_v - v))
 
 
 def mean_strain(flow: FlowPair, masks: np.ndarray) -> np.ndarray:
@@ -40,7 +49,9 @@ def mean_strain(flow: FlowPair, masks: np.ndarray) -> np.ndarray:
 def _add_strain(fields, step, sampled, sums):  # type: ignore[no-untyped-def]
     for t in range(len(fields)):
         for j in range(sampled.shape[1]):
-            for i in range(sampled.shape[2]):
-                if sampled[t, j, i]:
-                    sums[t, 0] += strain_at(fields[t], np.float32(SPAN * i), np.float32(SPAN * j), step)
-                    sums[t, 1] += 1
+            for first in range(0, sampled.shape[2], LANES):
+                i = lanes_from(first, sampled.shape[2])
+                counted = gather(sampled, (t, j, 0), i, 1)[0] & (i == lane_numbers() + first)
+                if any_of(counted):
+                    sums[t, 0] += total(counted * strain_at(fields[t], SPAN * i, filled(SPAN * j, LANES), step))
+                    sums[t, 1] += total(counted * 1.0)

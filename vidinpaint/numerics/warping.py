@@ -8,6 +8,12 @@ they count from the end.
 import numpy as np
 
 from vidinpaint.numerics.kernels import inner
+from vidinpaint.numerics.simd import any_of, load, part, prefetch
+
+AHEAD = 3
+"""Rows below a position that are prefetched. The rows of a mask are too short for the processor to foresee what is read
+next, and it spent half of its time waiting for the memory."""
+_CUBIC = np.array([[0, 2, 0, 0], [-1, 0, 1, 0], [2, -5, 4, -1], [-1, 3, -3, 1]], np.float32) / 2  # by powers of p
 
 
 @inner
@@ -44,36 +50,6 @@ def around(x, y, H, W):  # type: ignore[no-untyped-def]
 
 
 @inner
-def bilinear_vector(field, x, y):  # type: ignore[no-untyped-def]
-    """The two components of field (H, W, 2) at (x, y)."""
-    H, W, _ = field.shape
-    x0, y0, x1, y1, a, b, c, d = around(x, y, H, W)
-    dx = a * field[y0, x0, 0] + b * field[y0, x1, 0] + c * field[y1, x0, 0] + d * field[y1, x1, 0]
-    dy = a * field[y0, x0, 1] + b * field[y0, x1, 1] + c * field[y1, x0, 1] + d * field[y1, x1, 1]
-    return dx, dy
-
-
-@inner
-def on_grid(position, size, step):  # type: ignore[no-untyped-def]
-    """Position of a pixel, along one axis, on a grid of `size` samples of `step` pixels each; clipped to the grid."""
-    if step == 1:
-        return position
-    half = np.float32(0.5)
-    return min(max((position + half) / np.float32(step) - half, np.float32(0)), np.float32(size - 1))
-
-
-@inner
-def bilinear_hop(field, value, x, y):  # type: ignore[no-untyped-def]
-    """The two components of field (H, W, 2), and value (H, W), at (x, y)."""
-    H, W = value.shape
-    x0, y0, x1, y1, a, b, c, d = around(x, y, H, W)
-    dx = a * field[y0, x0, 0] + b * field[y0, x1, 0] + c * field[y1, x0, 0] + d * field[y1, x1, 0]
-    dy = a * field[y0, x0, 1] + b * field[y0, x1, 1] + c * field[y1, x0, 1] + d * field[y1, x1, 1]
-    average = a * value[y0, x0] + b * value[y0, x1] + c * value[y1, x0] + d * value[y1, x1]
-    return dx, dy, average
-
-
-@inner
 def all_known(mask, x, y):  # type: ignore[no-untyped-def]
     """Whether none of the 2 x 2 pixels around (x, y) is in the mask."""
     x0, y0, x1, y1, _, _, _, _ = around(x, y, *mask.shape)
@@ -82,47 +58,34 @@ def all_known(mask, x, y):  # type: ignore[no-untyped-def]
 
 @inner
 def cubic_weights(p):  # type: ignore[no-untyped-def]
-    """Weights of the four pixels around a fraction p (Keys 1981, a = -0.5)."""
-    a = np.float32(-0.5)
-    p2 = p * p
-    p3 = p2 * p
-    return (
-        a * (p3 - np.float32(2) * p2 + p),
-        (a + np.float32(2)) * p3 - (a + np.float32(3)) * p2 + np.float32(1),
-        -(a + np.float32(2)) * p3 + (np.float32(2) * a + np.float32(3)) * p2 - a * p,
-        -a * (p3 - p2),
+    """A vector: the weights of the four pixels around a fraction p (Keys 1981, a = -0.5)."""
+    return (load(_CUBIC, (0, 0), 4) + p * load(_CUBIC, (1, 0), 4)) + p * p * (
+        load(_CUBIC, (2, 0), 4) + p * load(_CUBIC, (3, 0), 4)
     )
 
 
 @inner
-def bilinear_colour(picture, x, y, colour):  # type: ignore[no-untyped-def]
-    """Write picture (H, W, 3) at (x, y) into colour (3,)."""
-    H, W, _ = picture.shape
-    x0, y0, x1, y1, a, b, c, d = around(x, y, H, W)
-    for k in range(3):
-        colour[k] = a * picture[y0, x0, k] + b * picture[y0, x1, k] + c * picture[y1, x0, k] + d * picture[y1, x1, k]
+def bilinear_colour(picture, x, y):  # type: ignore[no-untyped-def]
+    """A vector of 3: picture (H, W, 3) at (x, y)."""
+    x0, y0, x1, y1, a, b, c, d = around(x, y, picture.shape[0], picture.shape[1])
+    upper = a * load(picture, (y0, x0, 0), 3) + b * load(picture, (y0, x1, 0), 3)
+    return upper + c * load(picture, (y1, x0, 0), 3) + d * load(picture, (y1, x1, 0), 3)
 
 
 @inner
-def sample_colour(picture, mask, x, y, colour):  # type: ignore[no-untyped-def]
-    """Write picture (H, W, 3) at (x, y) into colour (3,): cubic where its 4 x 4 pixels are known, else bilinear."""
+def sample_colour(picture, mask, x, y):  # type: ignore[no-untyped-def]
+    """A vector of 3: picture (H, W, 3) at (x, y); cubic where its 4 x 4 pixels are known, else bilinear."""
     H, W, _ = picture.shape
-    (x0, _, p), (y0, _, q) = _along(x, W), _along(y, H)
-    if 1 <= x0 < W - 2 and 1 <= y0 < H - 2:
-        columns, rows = cubic_weights(p), cubic_weights(q)
-        red, green, blue, hidden = np.float32(0), np.float32(0), np.float32(0), False
-        for j in range(4):
-            line_red, line_green, line_blue = np.float32(0), np.float32(0), np.float32(0)
-            for i in range(4):
-                row, column = np.uint64(y0 - 1 + j), np.uint64(x0 - 1 + i)
-                hidden |= mask[row, column]
-                line_red += columns[i] * picture[row, column, 0]
-                line_green += columns[i] * picture[row, column, 1]
-                line_blue += columns[i] * picture[row, column, 2]
-            red += rows[j] * line_red
-            green += rows[j] * line_green
-            blue += rows[j] * line_blue
-        if not hidden:
-            colour[0], colour[1], colour[2] = red, green, blue
-            return
-    bilinear_colour(picture, x, y, colour)
+    left, top = int(x) - 1, int(y) - 1
+    prefetch(picture, (top + 2 + AHEAD, left, 0))
+    prefetch(mask, (top + 2 + AHEAD, left))
+    if 0 <= left < W - 3 and 0 <= top < H - 3:
+        columns, rows = cubic_weights(x - np.floor(x)), cubic_weights(y - np.floor(y))
+        line, hidden = rows[0] * load(picture, (top, left, 0), 12), load(mask, (top, left), 4)
+        for j in range(1, 4):
+            line += rows[j] * load(picture, (top + j, left, 0), 12)
+            hidden |= load(mask, (top + j, left), 4)
+        if not any_of(hidden):
+            first_two = columns[0] * part(line, 0, 3) + columns[1] * part(line, 3, 6)
+            return first_two + (columns[2] * part(line, 6, 9) + columns[3] * part(line, 9, 12))
+    return bilinear_colour(picture, x, y)

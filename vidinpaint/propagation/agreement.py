@@ -2,8 +2,11 @@
 
 import numpy as np
 
-from vidinpaint.numerics.kernels import inner, kernel, run_in_ranges
+from vidinpaint.numerics.kernels import kernel
 from vidinpaint.numerics.mask_pixels import MaskPixels
+from vidinpaint.numerics.simd import filled, load, prefetch, store, total
+from vidinpaint.numerics.threads import shared_out
+from vidinpaint.propagation.fuse import has_both
 from vidinpaint.propagation.trace import Candidates
 
 
@@ -15,40 +18,41 @@ def local_difference(
     index int32 (T, H, W): the entry of each pixel in `mask_pixels`, or -1. Of the five rows, those count whose
     middle pixel is in the list.
     """
-    rows, mean = np.empty((len(mask_pixels), 2), np.float32), np.empty(len(mask_pixels), np.float32)
-    own = np.empty_like(rows)
-    run_in_ranges(_take_mean, len(index), index, mask_pixels.arrays, candidates.colour, weights, own, rows, mean)
+    mean = np.zeros(len(mask_pixels), np.float32)
+
+    def of_frame(t: int) -> None:
+        own = slice(*mask_pixels.offsets[t : t + 2].tolist())
+        if has_both(weights[own]).any():
+            room, places = np.empty((2, len(mean[own]), 2), np.float32), (mask_pixels.y[own], mask_pixels.x[own])
+            _take_mean(index[t], own.start, places, candidates.colour[own], weights[own], room, mean[own])
+
+    shared_out(of_frame, np.flatnonzero(np.diff(mask_pixels.offsets)).tolist())
     return mean
 
 
 @kernel
-def _take_mean(start, stop, index, mask_pixels, colour, weights, own, rows, mean):  # type: ignore[no-untyped-def]
-    """For the frames start to stop. own, rows (N, 2): room for the sum and the number of differences.
+def _take_mean(index, first, places, colour, weights, room, mean):  # type: ignore[no-untyped-def]
+    """For one frame, whose entries the index counts from `first`; room (2, N, 2): for sums and numbers of differences.
 
     Those of a row are summed once, for the five pixels above and below that need them.
     """
-    offsets, ys, xs = mask_pixels
-    for t in range(start, stop):
-        entries, first, last = index[t], np.uint64(offsets[t]), np.uint64(offsets[t + 1])
-        for k in range(first, last):
-            counts = np.float32(weights[k, 0] > 0 and weights[k, 1] > 0)
-            apart = np.float32(0)
-            for c in range(3):
-                apart += abs(colour[k, 0, c] - colour[k, 1, c])
-            own[k, 0], own[k, 1] = counts * apart / np.float32(3), counts
-        for k in range(first, last):
-            rows[k, 0], rows[k, 1] = _sums(entries[ys[k]], xs[k], own)
-        for k in range(first, last):
-            total, number = _sums(entries[:, xs[k]], ys[k], rows)
-            mean[k] = total / max(number, np.float32(1))
-
-
-@inner
-def _sums(line, middle, values):  # type: ignore[no-untyped-def]
-    """Of the values (N, 2) of the entries in a row or column, up to 2 pixels from its pixel `middle`."""
-    first, second = np.float32(0), np.float32(0)
-    for place in range(np.uint64(max(0, middle - 2)), np.uint64(min(len(line), middle + 3))):
-        if line[place] >= 0:
-            first += values[np.uint32(line[place]), 0]
-            second += values[np.uint32(line[place]), 1]
-    return first, second
+    (ys, xs), own, rows, (H, W) = places, room[0], room[1], index.shape
+    for k in range(len(mean)):
+        prefetch(index, (ys[k], xs[k]))
+        counts = np.float32(min(weights[k, 0], weights[k, 1]) > 0)
+        apart = total(abs(load(colour, (k, 0, 0), 3) - load(colour, (k, 1, 0), 3)))
+        own[k, 0], own[k, 1] = counts * apart / np.float32(3), counts
+    for k in range(len(mean)):
+        sums = filled(0.0, 2)
+        for step in range(-2, 3):
+            entry = index[np.uint32(ys[k]), np.uint32(xs[k] + step)] if 0 <= xs[k] + step < W else -1
+            if entry >= 0:
+                sums += load(own, (entry - first, 0), 2)
+        store(rows, (k, 0), sums)
+    for k in range(len(mean)):
+        sums = filled(0.0, 2)
+        for step in range(-2, 3):
+            entry = index[np.uint32(ys[k] + step), np.uint32(xs[k])] if 0 <= ys[k] + step < H else -1
+            if entry >= 0:
+                sums += load(rows, (entry - first, 0), 2)
+        mean[k] = sums[0] / max(sums[1], np.float32(1))

@@ -15,13 +15,15 @@ import numpy as np
 
 from vidinpaint.core.flow_pair import NOT_FOLLOWED, FlowPair
 from vidinpaint.core.window import Box
-from vidinpaint.numerics.channels import channel_mean
+from vidinpaint.numerics.channels import channel_mean, per_channel, put_pixels
 from vidinpaint.numerics.kernels import kernel
+from vidinpaint.numerics.lane_warping import cell_at, is_inside, lanes_from, motion_at, on_grid
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.median import median
 from vidinpaint.numerics.morphology import bounding_box, dilate
+from vidinpaint.numerics.simd import LANES, any_of, filled, gather, load, store
 from vidinpaint.numerics.threads import in_threads
-from vidinpaint.numerics.warping import bilinear_vector, on_grid, sample_colour
+from vidinpaint.numerics.warping import sample_colour
 
 ROUNDS = 2  # each reaches one frame farther
 AROUND = 5  # pixels around a mask whose change is the usual one
@@ -33,9 +35,9 @@ MIN_SHARE = 0.01  # of the inpainted pixels of a frame, which must flicker for i
 
 
 class _Correction(NamedTuple):
-    """Rows and columns of the pixels that flicker, their new colours (N, 3), and the threshold: see `_least`."""
+    """Flat indices of the pixels that flicker, their new colours (N, 3), and the threshold: see `_least`."""
 
-    where: tuple[np.ndarray, np.ndarray]
+    where: np.ndarray
     colours: np.ndarray
     least: np.float32
 
@@ -53,7 +55,7 @@ def reduce_flicker(pixels: np.ndarray, inpainted: np.ndarray, flow: FlowPair) ->
         found.update((t, correction) for t, correction in zip(frames, corrections) if correction)
         frames = list(compress(frames, corrections))
         for t in frames:
-            pixels[t][found[t].where] = found[t].colours
+            put_pixels(pixels[t], found[t].where, found[t].colours)
 
 
 def _correction(
@@ -63,27 +65,28 @@ def _correction(
     mask, enough = inpainted, MIN_SHARE * np.count_nonzero(inpainted)
     if last:
         mask = np.zeros_like(mask)
-        mask[last.where] = True
+        mask.put(last.where, True)
     box = bounding_box(mask)
     assert box  # its caller has chosen such frames
     box = box.expanded(AROUND, AROUND, *mask.shape[::-1])
     mask = mask[box.slices]
     compared = dilate(mask, AVERAGED // 2 if last else AROUND, "square")
-    change, colour = np.zeros((*mask.shape, 3), np.float32), np.empty(3, np.float32)
+    change = np.zeros((*mask.shape, 3), np.float32)
     ways = (t - 1, flow.backward[t - 1], flow.backward_error[t - 1]), (t + 1, flow.forward[t], flow.forward_error[t])
     for other, motion, error in ways:
         weight = compared * _trust(error, flow.step, box)
-        _add_difference(pixels[t], pixels[other], nothing, motion, flow.step, box.y, box.x, weight, colour, change)
+        _add_difference(pixels[t], pixels[other], nothing, motion, flow.step, box.y, box.x, weight, change)
     change /= 3  # to the mean of the three frames
     squares = channel_mean(change * change)
     size = cv2.blur(squares, (AVERAGED, AVERAGED))
     least = last.least if last else _least(size[compared & ~mask])
-    y, x = np.divmod(np.flatnonzero(mask & (size > least)), box.width)
-    if len(y) < enough:
+    places = np.flatnonzero(mask & (size > least))
+    if len(places) < enough:
         return None
-    share = (1 - least / size[y, x]) * _setting_in(squares, inpainted[box.slices])[y, x]
-    where = y + box.y, x + box.x
-    return _Correction(where, np.clip(pixels[t][where] + share[:, None] * change[y, x], 0, 1), least)
+    share = (1 - least / size.take(places)) * _setting_in(squares, inpainted[box.slices]).take(places)
+    where = places + places // box.width * (inpainted.shape[1] - box.width) + (box.y * inpainted.shape[1] + box.x)
+    colours = pixels[t].reshape(-1, 3).take(where, 0) + per_channel(share) * change.reshape(-1, 3).take(places, 0)
+    return _Correction(where, np.clip(colours, 0, 1), least)
 
 
 def _setting_in(squares: np.ndarray, inpainted: np.ndarray) -> np.ndarray:
@@ -100,7 +103,7 @@ def _setting_in(squares: np.ndarray, inpainted: np.ndarray) -> np.ndarray:
 def _trust(error: np.ndarray, step: int, box: Box) -> np.ndarray:
     """float32 (h, w) in [0, 1]: that of flow with these errors at the pixels of a box; 0 across a local cut."""
     rows, columns = (np.arange(part.start, part.stop) // step for part in box.slices)
-    error = error.take(rows, 0).take(columns, 1)
+    error = error[box.slices] if step == 1 else error.take(rows, 0).take(columns, 1)
     around = cv2.blur(np.minimum(error, HOPELESS), (AVERAGED, AVERAGED))
     return np.asarray((error < NOT_FOLLOWED) / (1 + around / HALF_TRUSTED), np.float32)
 
@@ -111,17 +114,19 @@ def _least(around: np.ndarray) -> np.float32:
 
 
 @kernel
-def _add_difference(frame, other, hidden, motion, step, top, left, weight, colour, change):  # type: ignore[no-untyped-def]
-    """Add to change (h, w, 3), a box of the frame, how the other frame differs; colour (3,) is room to work in."""
-    H, W = hidden.shape
-    rows, columns, _ = motion.shape
-    for j in range(weight.shape[0]):
-        for i in range(weight.shape[1]):
-            if not weight[j, i]:
+def _add_difference(frame, other, hidden, motion, step, top, left, weight, change):  # type: ignore[no-untyped-def]
+    """Add to change (h, w, 3), a box of the frame, how the other frame differs."""
+    (H, W), (rows, columns, _), (h, w) = hidden.shape, motion.shape, weight.shape
+    for j in range(h):
+        for first in range(0, w, LANES):
+            (weights,) = gather(weight, (j, 0), lanes_from(first, w), 1)
+            if not any_of(weights > 0):
                 continue
-            x, y = np.float32(left + i), np.float32(top + j)
-            dx, dy = bilinear_vector(motion, on_grid(x, columns, step), on_grid(y, rows, step))
-            if 0 <= x + dx <= W - 1 and 0 <= y + dy <= H - 1:
-                sample_colour(other, hidden, x + dx, y + dy, colour)
-                for c in range(3):
-                    change[j, i, c] += weight[j, i] * (colour[c] - frame[top + j, left + i, c])
+            x, y = lanes_from(first, w) + np.float32(left), filled(np.float32(top + j), LANES)
+            dx, dy = motion_at(motion, cell_at(on_grid(x, columns, step), on_grid(y, rows, step), rows, columns))
+            x, y, weights = x + dx, y + dy, weights * is_inside(x + dx, y + dy, H, W)
+            for lane in range(min(LANES, w - first)):
+                if weights[lane]:
+                    i = first + lane
+                    difference = sample_colour(other, hidden, x[lane], y[lane]) - load(frame, (top + j, left + i, 0), 3)
+                    store(change, (j, i, 0), load(change, (j, i, 0), 3) + weights[lane] * difference)

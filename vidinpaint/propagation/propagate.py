@@ -99,7 +99,7 @@ def _propagate_part(
     index = mask_pixels.index_map(unknown.shape)
     candidates = find_candidates(pixels, hidden, mask_pixels, index, flow, threshold)
     if flow.background:
-        prefer_lasting(pixels, hidden, mask_pixels, candidates, flow, LENIENT)  # beside objects, flow often disagrees
+        prefer_lasting(pixels, hidden, candidates, flow, LENIENT)  # beside objects, flow often disagrees
     weights = candidate_weights(candidates)
     if not weights.any():
         return

@@ -16,8 +16,9 @@ import numpy as np
 
 from vidinpaint.numerics.kernels import inner, kernel
 from vidinpaint.numerics.mask_pixels import MaskPixels
+from vidinpaint.numerics.simd import any_of, filled, load, prefetch, store
 from vidinpaint.numerics.threads import shared_out
-from vidinpaint.numerics.warping import all_known, sample_colour
+from vidinpaint.numerics.warping import AHEAD, all_known, sample_colour
 from vidinpaint.propagation.fuse import has_any, has_both
 from vidinpaint.propagation.trace import Candidates
 
@@ -33,6 +34,7 @@ WIDEST_CRACK, MAX_STEP = 6, np.float32(0.1)
 is found where two sources just fail to meet, and their difference in light would stay as a step."""
 SWEEPS = 32  # at most
 MAX_LAST_CHANGE = np.float32(0.3 / 255)  # largest change of a sweep that is the last
+RIGHT, DOWN, LEFT, UP = range(4)
 
 
 class _Sources(NamedTuple):
@@ -47,23 +49,24 @@ class _Sources(NamedTuple):
 
 
 class _Equations(NamedTuple):
-    """For each mask pixel of a frame:  u(pixel) = inverse * (right + sum of tie * u over the neighbours).
+    """For each mask pixel of a frame:  u(pixel) = (right + sum of tie * u over the neighbours) / diagonal.
 
-    right      float32 (N, 3): all that is known: lambda c, minus the guidance, plus the colours of known neighbours
-    inverse    float32 (N,): of lambda plus the ties to all neighbours
-    neighbour  uint32 (N, 4): entries of the mask pixels beside this one, see `_neighbour`; its own where there is none
+    right      float32 (N, 4): all that is known: lambda c, minus the guidance, plus the colours of known neighbours;
+               a fourth channel of zeros fills a vector
+    diagonal   float32 (N,): lambda plus the ties to all neighbours
+    neighbour  int32 (N, 4): entries of the mask pixels beside this one, see `_neighbour`; its own where there is none
     tie        float32 (N, 4): to each of them, 0 where there is none
     """
 
     right: np.ndarray
-    inverse: np.ndarray
+    diagonal: np.ndarray
     neighbour: np.ndarray
     tie: np.ndarray
 
     @classmethod
     def empty(cls, count: int) -> "_Equations":
-        right, inverse, tie = (np.empty(shape, np.float32) for shape in ((count, 3), count, (count, 4)))
-        return cls(right, inverse, np.empty((count, 4), np.uint32), tie)
+        right, diagonal, tie = (np.empty(shape, np.float32) for shape in ((count, 4), count, (count, 4)))
+        return cls(right, diagonal, np.empty((count, 4), np.int32), tie)
 
 
 def close_seams(
@@ -95,11 +98,11 @@ def close_seams(
         places = found, mask_pixels.y[own], mask_pixels.x[own]
         given = (each[own] for each in (candidates.frame, candidates.position, candidates.colour, weights))
         sources = _Sources(pixels, unknown, *given)
-        colour, screening = target[own].copy(), _screening(weights[own], difference[own], most)
-        equations, room = _Equations.empty(len(colour)), np.empty((2, 3), np.float32)
-        _hold(found, colour, screening, equations)
+        screening = _screening(weights[own], difference[own], most)
+        equations, colour = _Equations.empty(len(screening)), np.empty((len(screening), 4), np.float32)
+        _hold(found, target[own], screening, colour, equations)
         _bridge(t, places, index[t], own.start, sources, colour, equations)
-        _guide(t, places, index[t], own.start, sources, colour, room, equations)
+        _guide(t, places, index[t], own.start, sources, colour, equations)
         _solve(pixels[t], places, colour, equations, _omega(screening))
 
     shared_out(close, np.flatnonzero(np.diff(mask_pixels.offsets)).tolist())
@@ -118,41 +121,47 @@ def _omega(screening: np.ndarray) -> np.ndarray:
 
 @inner
 def _neighbour(direction, y, x):  # type: ignore[no-untyped-def]
-    """Right, down, left, up."""
-    if direction == 0:
+    if direction == RIGHT:
         return y, x + 1
-    if direction == 1:
+    if direction == DOWN:
         return y + 1, x
-    if direction == 2:
+    if direction == LEFT:
         return y, x - 1
     return y - 1, x
 
 
 @inner
-def _source_step(sources, k, side, dx, dy, step):  # type: ignore[no-untyped-def]
-    """Write the source frame's own difference from entry k towards (dx, dy) into step; False where it is not known."""
-    pixels, unknown, frame, position, colour, _ = sources
-    _, H, W, _ = pixels.shape
-    x, y = position[k, side, 0] + np.float32(dx), position[k, side, 1] + np.float32(dy)
-    known, source = unknown[frame[k, side]], pixels[frame[k, side]]
-    if not (0 <= x <= W - 1 and 0 <= y <= H - 1) or not all_known(known, x, y):
-        return False
-    sample_colour(source, known, x, y, step)
-    for c in range(3):
-        step[c] -= colour[k, side, c]
-    return True
+def _guidance(sources, k, j, dx, dy):  # type: ignore[no-untyped-def]
+    """From entry k to its neighbour, entry j or -1: the weighted sum of their sources' differences; its weight."""
+    pixels, unknown, frame, position, colour, weight = sources
+    (_, H, W), guidance, total = unknown.shape, filled(0.0, 3), np.float32(0)
+    for side in range(2):
+        both = min(weight[k, side], weight[np.uint32(j), side]) if j >= 0 else np.float32(0)
+        if both > 0 and frame[k, side] == frame[np.uint32(j), side]:
+            guidance += both * (load(colour, (j, side, 0), 3) - load(colour, (k, side, 0), 3))
+            total += both
+            continue
+        for back in range(1 + (j >= 0)):  # from the pixel to its neighbour, and back
+            entry, sign = np.uint32(j if back else k), np.float32(1 - 2 * back)
+            if weight[entry, side] > 0:
+                source = np.uint32(frame[entry, side])
+                x, y = position[entry, side, 0] + sign * dx, position[entry, side, 1] + sign * dy
+                if 0 <= x <= W - 1 and 0 <= y <= H - 1 and all_known(unknown[source], x, y):
+                    step = sample_colour(pixels[source], unknown[source], x, y) - load(colour, (entry, side, 0), 3)
+                    guidance += sign * weight[entry, side] * step
+                    total += weight[entry, side]
+    return guidance, total
 
 
 @kernel
-def _hold(found, target, screening, equations):  # type: ignore[no-untyped-def]
-    """Begin the equations of the entries that were found: each is held to its colour, and tied to nothing."""
-    right, inverse, neighbour, tie = equations
+def _hold(found, target, screening, colour, equations):  # type: ignore[no-untyped-def]
+    """Begin colour (N, 4) and equations of the entries that were found: held to the target, and tied to nothing."""
     for k in found:
-        inverse[k] = screening[k]
-        for c in range(3):
-            right[k, c] = screening[k] * target[k, c]
-        for direction in range(4):
-            neighbour[k, direction], tie[k, direction] = k, 0
+        equations.diagonal[k], colour[k, 3], equations.right[k, 3] = screening[k], 0, 0
+        store(colour, (k, 0), load(target, (k, 0), 3))
+        store(equations.right, (k, 0), screening[k] * load(target, (k, 0), 3))
+        store(equations.neighbour, (k, 0), filled(k, 4))
+        store(equations.tie, (k, 0), filled(0.0, 4))
 
 
 @kernel
@@ -160,9 +169,10 @@ def _bridge(t, places, index, first, sources, target, equations):  # type: ignor
     """Tie each entry of frame t to what lies beyond a crack beside it; the other arguments are those of `_guide`."""
     found, ys, xs = places
     pixels, unknown, _, _, _, weight = sources
-    right, inverse, neighbour, ties = equations
+    right, diagonal, neighbour, ties = equations
     H, W = index.shape
     for k in found:
+        prefetch(index, (ys[k] + AHEAD, xs[k]))
         for direction in range(4):
             y, x = np.int64(ys[k]), np.int64(xs[k])
             for width in range(WIDEST_CRACK + 1):
@@ -177,7 +187,7 @@ def _bridge(t, places, index, first, sources, target, equations):  # type: ignor
                     beyond, own = target[j] if j >= 0 else pixels[t, y, x], target[k]
                     step = max(abs(beyond[0] - own[0]), abs(beyond[1] - own[1]), abs(beyond[2] - own[2]))
                     tie = max(np.float32(1) - step / MAX_STEP, np.float32(0)) / np.float32(width + 1)
-                    inverse[k] += tie
+                    diagonal[k] += tie
                     if j >= 0:
                         neighbour[k, direction], ties[k, direction] = j, tie
                     else:
@@ -187,87 +197,61 @@ def _bridge(t, places, index, first, sources, target, equations):  # type: ignor
 
 
 @kernel
-def _guide(t, places, index, first, sources, target, room, equations):  # type: ignore[no-untyped-def]
+def _guide(t, places, index, first, sources, target, equations):  # type: ignore[no-untyped-def]
     """Complete those of frame t, whose entries `index` counts from `first`; each tie is found once, for both pixels."""
-    found, ys, xs = places
-    pixels, unknown, frame, _, colour, weight = sources
-    right, inverse, neighbour, ties = equations
-    (H, W), (guidance, step) = index.shape, room
+    (found, ys, xs), (H, W), weight = places, index.shape, sources.weight
     for k in found:
         for direction in range(4):
             y, x = _neighbour(direction, ys[k], xs[k])
             if not (0 <= y < H and 0 <= x < W):
                 continue
-            j = index[y, x] - first
-            if j < 0 and unknown[t, y, x]:
+            j = index[np.uint32(y), np.uint32(x)] - first
+            other = np.uint32(j)
+            if sources.unknown[t, y, x] if j < 0 else direction >= LEFT or weight[other, 0] + weight[other, 1] <= 0:
                 continue
-            if j >= 0 and (direction >= 2 or (weight[j, 0] <= 0 and weight[j, 1] <= 0)):
-                continue
-            total = np.float32(0)
-            for c in range(3):
-                guidance[c] = 0
-            for side in range(2):
-                own = weight[k, side]
-                if j >= 0 and own > 0 and weight[j, side] > 0 and frame[k, side] == frame[j, side]:
-                    w = min(own, weight[j, side])
-                    for c in range(3):
-                        guidance[c] += w * (colour[j, side, c] - colour[k, side, c])
-                    total += w
-                    continue
-                for entry, sign in ((np.int64(k), 1), (np.int64(j), -1)):  # from the pixel to its neighbour, and back
-                    if entry < 0 or weight[entry, side] <= 0:
-                        continue
-                    dx, dy = sign * (x - xs[k]), sign * (y - ys[k])
-                    if _source_step(sources, entry, side, dx, dy, step):
-                        w = weight[entry, side]
-                        for c in range(3):
-                            guidance[c] += np.float32(sign) * w * step[c]
-                        total += w
+            guidance, total = _guidance(sources, k, j, np.float32(x - xs[k]), np.float32(y - ys[k]))
             if total <= 0:
                 continue
-            root = EDGE / (EDGE + max(abs(guidance[0]), abs(guidance[1]), abs(guidance[2])) / total)
-            tie = root * root
-            inverse[k] += tie + tie * FLOOR_PER_TIE
-            for c in range(3):
-                guidance[c] /= total
-                right[k, c] += tie * (FLOOR_PER_TIE * target[k, c] - guidance[c])
+            size = abs(guidance)
+            tie = (EDGE * total / (EDGE * total + max(size[0], size[1], size[2]))) ** 2
             if j < 0:
-                for c in range(3):
-                    right[k, c] += tie * pixels[t, y, x, c]
-                continue
-            inverse[j] += tie + tie * FLOOR_PER_TIE
-            neighbour[k, direction], neighbour[j, direction + 2] = j, k
-            ties[k, direction] = ties[j, direction + 2] = tie
-            for c in range(3):
-                right[j, c] += tie * (FLOOR_PER_TIE * target[j, c] + guidance[c])
-    for k in found:
-        inverse[k] = np.float32(1) / inverse[k]
+                prefetch(sources.pixels, (t, y + AHEAD, x, 0))
+                _tie(k, tie, load(sources.pixels, (t, y, x, 0), 3) - guidance / total, target, equations)
+            else:
+                _tie(k, tie, guidance / -total, target, equations)
+                _tie(other, tie, guidance / total, target, equations)
+                equations.neighbour[k, direction], equations.neighbour[other, direction + 2] = j, k
+                equations.tie[k, direction] = equations.tie[other, direction + 2] = tie
+
+
+@inner
+def _tie(k, tie, known, target, equations):  # type: ignore[no-untyped-def]
+    """Add a tie to the equation of entry k, with what is known of the colour that it draws to."""
+    equations.diagonal[k] += tie + tie * FLOOR_PER_TIE
+    more = tie * (FLOOR_PER_TIE * load(target, (k, 0), 3) + known)
+    store(equations.right, (k, 0), load(equations.right, (k, 0), 3) + more)
 
 
 @kernel
 def _solve(picture, places, colour, equations, best_omega):  # type: ignore[no-untyped-def]
-    """Relax colour (N, 3) until the largest change is small, and write it into the picture."""
+    """Relax colour (N, 4) until the largest change is small, and write it into the picture."""
     found, ys, xs = places
-    right, inverse, neighbour, tie = equations
+    right, diagonal, neighbour, tie = equations
+    for k in found:
+        store(right, (k, 0), load(right, (k, 0), 4) / diagonal[k])
+        store(tie, (k, 0), load(tie, (k, 0), 4) / diagonal[k])
     for sweep in range(SWEEPS):
-        largest = np.float32(0)
+        largest = last = filled(0.0, 4)
         fading = np.float32(1 - (sweep / SWEEPS) ** 4)  # over-relaxation to the end would leave ripples
         for k in found:
-            red, green, blue = right[k, 0], right[k, 1], right[k, 2]
-            for direction in (0, 1, 3, 2):  # the left one has just been written, and is waited for last
-                j, strength = neighbour[k, direction], tie[k, direction]
-                red += strength * colour[j, 0]
-                green += strength * colour[j, 1]
-                blue += strength * colour[j, 2]
-            omega = np.float32(1) + fading * (best_omega[k] - np.float32(1))
-            red = omega * (red * inverse[k] - colour[k, 0])
-            green = omega * (green * inverse[k] - colour[k, 1])
-            blue = omega * (blue * inverse[k] - colour[k, 2])
-            colour[k, 0] += red
-            colour[k, 1] += green
-            colour[k, 2] += blue
-            largest = max(largest, max(abs(red), abs(green), abs(blue)))
-        if largest < MAX_LAST_CHANGE:
+            own, omega = load(colour, (k, 0), 4), np.float32(1) + fading * (best_omega[k] - np.float32(1))
+            change = load(right, (k, 0), 4) - own
+            for direction in RIGHT, DOWN, UP:
+                change += tie[k, direction] * load(colour, (neighbour[k, direction], 0), 4)
+            last = (own + omega * change) + (omega * tie[k, LEFT]) * last  # any left neighbour is the last one found
+            store(colour, (k, 0), last)
+            largest = max(largest, abs(last - own))
+        if not any_of(largest >= MAX_LAST_CHANGE):
             break
     for k in found:
         for c in range(3):

@@ -14,9 +14,21 @@ import numpy as np
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.flow.strain import strain_at
 from vidinpaint.numerics.kernels import inner, kernel, run_in_ranges
+from vidinpaint.numerics.lane_warping import (
+    cell_at,
+    corner_weights,
+    corners,
+    is_inside,
+    is_known,
+    lanes_from,
+    motion_at,
+    on_grid,
+    value_at,
+)
 from vidinpaint.numerics.mask_pixels import MaskPixels
+from vidinpaint.numerics.simd import LANES, any_of, filled, gather, lane_numbers, prefetch, store, where
 from vidinpaint.numerics.threads import shared_out
-from vidinpaint.numerics.warping import all_known, around, bilinear_hop, on_grid, sample_colour
+from vidinpaint.numerics.warping import AHEAD, sample_colour
 
 MAX_ACCELERATION = 3.0
 """Pixels per frame by which motion relative to the camera may change from one frame to the next: where a point that
@@ -25,7 +37,6 @@ PARALLAX = 0.25  # of the speed of the camera, where that is more: what is near 
 SHAKES = 3.0  # times `FlowPair.shake`, where that is more: the corners of a picture roll faster than most of it
 TOGETHER = 0.5  # pixels by which neighbours may move apart on the way to a source and still lead to one place
 AT_ONCE = 20_000  # pixels of a frame that are worth a thread of their own
-HALF = np.float32(0.5)
 MOST = np.float32(0.67)  # weight of the neighbours that must lead there; with .5 some traces end 2 pixels away
 
 
@@ -120,88 +131,119 @@ def _allowed(camera: np.ndarray, shake: np.ndarray) -> np.ndarray:
 
 @kernel
 def _trace(start, stop, t, side, unknown, mask_pixels, index, ways, candidates):  # type: ignore[no-untyped-def]
-    """Trace the entries start to stop, all of frame t, forward (side 0) or backward (side 1)."""
+    """Trace the entries start to stop, all of frame t, forward (side 0) or backward (side 1); `LANES` at once."""
     offsets, ys, xs = mask_pixels
-    frame, position, error, hops, _, strain = candidates
     motion, disagreement = ways.motion[side], ways.disagreement[side]
     camera, allowed = ways.camera[side], ways.allowed[side]
-    (T, H, W), (_, rows, columns), step = unknown.shape, disagreement.shape, 1 - 2 * side
-    for k in range(np.uint64(start), np.uint64(stop)):
-        x, y = np.float32(xs[k]), np.float32(ys[k])
-        total, strained, frame_now, hops_now = np.float32(0), np.float32(0), t, 0
-        relative_x, relative_y = np.float32(0), np.float32(0)
-        while 0 <= frame_now + step < T:
-            pair = frame_now - side
-            column, row = on_grid(x, columns, ways.step), on_grid(y, rows, ways.step)
-            dx, dy, disagrees = bilinear_hop(motion[pair], disagreement[pair], column, row)
-            if disagrees > ways.threshold:
-                break
-            before_x, before_y = relative_x, relative_y
+    (_, rows, columns), step = disagreement.shape, 1 - 2 * side
+    for first in range(start, stop, LANES):
+        entries, going = lanes_from(first, stop), lane_numbers() + first < stop
+        x, y = gather(xs, (0,), entries, 1)[0] * 1.0, gather(ys, (0,), entries, 1)[0] * 1.0
+        _prefetch(first + 4 * LANES, candidates)
+        error = strain = relative_x = relative_y = filled(0.0, LANES)
+        for hops, now in enumerate(range(t, 0 if side else len(unknown) - 1, step)):
+            pair, column, row = now - side, on_grid(x, columns, ways.step), on_grid(y, rows, ways.step)
+            cell = cell_at(column, row, rows, columns)
+            (dx, dy), disagrees = motion_at(motion[pair], cell), value_at(disagreement[pair], cell)
+            going &= ~(disagrees > ways.threshold)
+            change_x, change_y = dx - camera[pair, 0] - relative_x, dy - camera[pair, 1] - relative_y
             relative_x, relative_y = dx - camera[pair, 0], dy - camera[pair, 1]
-            if hops_now > 0:
-                if (relative_x - before_x) ** 2 + (relative_y - before_y) ** 2 > allowed[pair] ** 2:
-                    break
-                so_far, is_listed = (total, strained, hops_now), offsets[frame_now] < offsets[frame_now + 1]
-                if is_listed and _join(k, side, unknown, index[frame_now], x, y, so_far, candidates):
-                    break
-            strained += strain_at(motion[pair], column, row, ways.step)
-            x, y = x + dx, y + dy
-            frame_now, hops_now, total = frame_now + step, hops_now + 1, total + disagrees
-            if not (0 <= x <= W - 1 and 0 <= y <= H - 1):
+            if hops:
+                going &= change_x * change_x + change_y * change_y <= allowed[pair] ** 2
+                if offsets[now] < offsets[now + 1]:
+                    going &= ~_join(first, going, side, unknown, index[now], x, y, (error, strain, hops), candidates)
+            if not any_of(going):
                 break
-            if all_known(unknown[frame_now], x, y):
-                frame[k, side], hops[k, side], error[k, side] = frame_now, hops_now, total
-                position[k, side, 0], position[k, side, 1], strain[k, side] = x, y, strained
+            x, y, error = x + dx, y + dy, error + disagrees
+            strain += strain_at(motion[pair], column, row, ways.step)
+            frame = filled(now + step, LANES)
+            arrived = going & is_known(unknown, frame, x, y)
+            _write(first, arrived, side, (frame, x, y, error, filled(hops + 1, LANES), strain), candidates)
+            going &= ~arrived & is_inside(x, y, unknown.shape[1], unknown.shape[2])
+            if not any_of(going):
                 break
 
 
 @inner
-def _join(k, side, unknown, index, x, y, so_far, candidates):  # type: ignore[no-untyped-def]
-    """Whether most of the pixels around (x, y) were traced to one place, or to none; entry k then goes there, too.
+def _join(first, going, side, unknown, index, x, y, so_far, candidates):  # type: ignore[no-untyped-def]
+    """Where most of the pixels around (x, y) were traced to one place, or to none; those `going` go there, too.
 
     index (H, W): the entries of the frame that was reached; so_far: errors, strain and hops up to it.
     """
-    frame, position, error, hops, _, strain = candidates
-    total, strained, hops_now = so_far
-    x0, y0, x1, y1, a, b, c, d = around(x, y, *index.shape)
-    column, row = (x0 if x - x0 < HALF else x1), (y0 if y - y0 < HALF else y1)
-    nearest = index[row, column]
-    if nearest < 0:
-        return False
-    source = frame[nearest, side]
-    near_x, near_y = position[nearest, side, 0] - column, position[nearest, side, 1] - row
-    covered, moved_x, moved_y, more = np.float32(0), np.float32(0), np.float32(0), np.float32(0)
-    for column, row, weight in ((x0, y0, a), (x1, y0, b), (x0, y1, c), (x1, y1, d)):
-        entry = index[row, column]
-        if entry < 0 or frame[entry, side] != source:
-            continue
-        own_x, own_y = position[entry, side, 0] - column, position[entry, side, 1] - row
-        if source < 0 or max(abs(own_x - near_x), abs(own_y - near_y)) < TOGETHER:
-            covered += weight
-            moved_x += weight * own_x
-            moved_y += weight * own_y
-            more += weight * error[entry, side]
-    if covered < MOST:
-        return False
-    if source < 0:
-        return True
+    cell = cell_at(x, y, *index.shape)
+    entries, weights = corners(index, cell, cell.place), corner_weights(cell)
+    prefetch(index, (cell.y[0] + AHEAD, cell.x[0]))
+    _prefetch(entries[2][0] + 4 * LANES, candidates)
+    is_right, is_below = cell.across >= 0.5, cell.down >= 0.5
+    nearest = where(is_below, where(is_right, entries[3], entries[2]), where(is_right, entries[1], entries[0]))
+    going &= nearest >= 0
+    if not any_of(going):
+        return going
+    source, near_x, near_y = _way_of(nearest, side, cell.x + is_right, cell.y + is_below, candidates)
+    covered = moved_x = moved_y = more = filled(0.0, LANES)
+    for corner, entry in enumerate(entries):
+        own, own_x, own_y = _way_of(entry, side, cell.x + corner % 2, cell.y + corner // 2, candidates)
+        together = (source < 0) | (max(abs(own_x - near_x), abs(own_y - near_y)) < TOGETHER)
+        weight = where((entry >= 0) & (own == source) & together, weights[corner], 0)
+        covered, moved_x, moved_y = covered + weight, moved_x + weight * own_x, moved_y + weight * own_y
+        more += weight * _of(candidates.error, entry, side)
+    going &= covered >= MOST
     x, y = x + moved_x / covered, y + moved_y / covered
-    if not (0 <= x <= unknown.shape[2] - 1 and 0 <= y <= unknown.shape[1] - 1):
-        return False
-    if not all_known(unknown[source], x, y):
-        return False
-    frame[k, side], hops[k, side], error[k, side] = source, hops_now + hops[nearest, side], total + more / covered
-    position[k, side, 0], position[k, side, 1], strain[k, side] = x, y, strained + strain[nearest, side]
-    return True
+    arrived = going & (source >= 0)
+    if any_of(arrived):
+        arrived &= is_known(unknown, max(source, 0), x, y)
+        error, strain, hops = so_far
+        all_hops, all_strain = (
+            hops + _of(candidates.hops, nearest, side),
+            strain + _of(candidates.strain, nearest, side),
+        )
+        _write(first, arrived, side, (source, x, y, error + more / covered, all_hops, all_strain), candidates)
+    return arrived | going & (source < 0)
+
+
+@inner
+def _way_of(entries, side, x, y, candidates):  # type: ignore[no-untyped-def]
+    """The source frame of the entries at (x, y), and how far from there their sources lie."""
+    source_x, source_y = gather(candidates.position, (0, side, 0), 2 * max(entries, 0), 2)
+    return _of(candidates.frame, entries, side), source_x - x, source_y - y
+
+
+@inner
+def _of(values, entries, side):  # type: ignore[no-untyped-def]
+    """Of values (N, 2); any for the entry -1."""
+    forward, backward = gather(values, (0, 0), max(entries, 0), 2)
+    return backward if side else forward
+
+
+@inner
+def _prefetch(entry, candidates):  # type: ignore[no-untyped-def]
+    """`LANES` entries."""
+    prefetch(candidates.frame, (entry, 0))
+    prefetch(candidates.hops, (entry, 0))
+    prefetch(candidates.error, (entry, 0))
+    prefetch(candidates.strain, (entry, 0))
+    prefetch(candidates.position, (entry, 0, 0))
+    prefetch(candidates.position, (entry + LANES // 2, 0, 0))
+
+
+@inner
+def _write(first, arrived, side, found, candidates):  # type: ignore[no-untyped-def]
+    """Write what some of the entries from `first` on have found."""
+    frame, x, y, error, hops, strain = found
+    if any_of(arrived):
+        for lane in range(LANES):
+            if arrived[lane]:
+                k, way = np.uint64(first + lane), np.uint64(side)
+                candidates.frame[k, way], candidates.hops[k, way] = frame[lane], hops[lane]
+                candidates.error[k, way], candidates.strain[k, way] = error[lane], strain[lane]
+                candidates.position[k, way, 0], candidates.position[k, way, 1] = x[lane], y[lane]
 
 
 @kernel
 def _sample(start, stop, pixels, unknown, candidates):  # type: ignore[no-untyped-def]
     frame, position, colour = candidates.frame, candidates.position, candidates.colour
-    for k in range(start, stop):
+    for k in range(np.uint64(start), np.uint64(stop)):
         for side in range(2):
-            source = frame[k, side]
-            if source >= 0:
-                sample_colour(
-                    pixels[source], unknown[source], position[k, side, 0], position[k, side, 1], colour[k, side]
-                )
+            if frame[k, side] >= 0:
+                source, (x, y) = np.uint32(frame[k, side]), position[k, side]
+                store(colour, (k, side, 0), sample_colour(pixels[source], unknown[source], x, y))

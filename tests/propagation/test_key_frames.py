@@ -13,7 +13,9 @@ T, H, W = 40, 48, 64
 WALL = texture(H, W)
 
 
-def completed(box: tuple[int, int, int, int], reach: int, spacing: int) -> tuple[list[int], np.ndarray, np.ndarray]:
+def completed(
+    box: tuple[int, int, int, int], reach: int, spacing: int, at_once: int = 1
+) -> tuple[list[int], np.ndarray, np.ndarray]:
     """The key frames; which frames show the wall; and the origins. Flow breaks off after every `reach` frames."""
     unknown, flow, keys = box_masks(T, H, W, box), uniform_flow(T, H, W, 0.0), []
     flow.forward_error[reach - 1 :: reach] = flow.backward_error[reach - 1 :: reach] = NOT_FOLLOWED
@@ -23,7 +25,7 @@ def completed(box: tuple[int, int, int, int], reach: int, spacing: int) -> tuple
         keys.append(t)
         return WALL
 
-    origin = synthesise_remaining(pixels, unknown, flow, inpaint, spacing=spacing)
+    origin = synthesise_remaining(pixels, unknown, flow, inpaint, spacing=spacing, at_once=at_once)
     return keys, np.abs(pixels - WALL).max((1, 2, 3)) < 0.02, origin[:, box[1], box[0]]
 
 
@@ -54,3 +56,9 @@ def test_there_are_none_for_a_stroke_which_a_smooth_fill_hides() -> None:
 def test_there_is_one_even_if_no_frame_is_preferred_at_all() -> None:
     rounds = key_frames(box_masks(5, H, W, (20, 10, 24, 24)), uniform_flow(5, H, W, 0.0), np.zeros(5))
     assert next(rounds) == [2]
+
+
+def test_several_at_once_give_the_same() -> None:
+    (keys, *one), (other_keys, *other) = (completed((20, 10, 24, 24), 5, 5, at_once) for at_once in (1, 3))
+    assert sorted(keys) == sorted(other_keys)
+    assert np.array_equal(one, other)

@@ -12,7 +12,7 @@ from vidinpaint.core.errors import MaskCoverageError
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.numerics.laplace import interpolate_in_place
 from vidinpaint.numerics.morphology import areas
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.threads import in_threads, shared_out
 from vidinpaint.propagation.key_frames import key_frames
 from vidinpaint.propagation.mismatch import set_matching
 from vidinpaint.propagation.propagate import LENIENT, propagate_once
@@ -33,6 +33,7 @@ def synthesise_remaining(
     strain: np.ndarray | None = None,
     luma: np.ndarray | None = None,
     spacing: int = 0,
+    at_once: int = 1,
 ) -> np.ndarray:
     """Inpaint all unknown pixels, in place; returns int16 (T, H, W): the key frame a pixel came from, -1 for none.
 
@@ -42,16 +43,21 @@ def synthesise_remaining(
     mismatch           as in `measure_mismatch`, 0 on key frames. Default: not measured
     doubted, strain    see `propagate_once`
     luma               see `full_size_luma.py`; `inpaint` fills that of key frames. Default: there is none
+    at_once            threads that may call `inpaint` at the same time. Default: 1
     The other parameters are those of `key_frames`. Of several in one round, a pixel counts as from the nearest.
     """
     origin = np.full(unknown.shape, -1, np.int16)
-    for keys in key_frames(unknown, flow, preference, spacing):
-        before = unknown.copy()
+
+    def complete(keys: list[int]) -> None:
         for key in keys:
             pixels[key] = inpaint(key, pixels[key], unknown[key])
             if mismatch is not None:
                 set_matching(mismatch[key], unknown[key])
             unknown[key] = False
+
+    for keys in key_frames(unknown, flow, preference, spacing):
+        before = unknown.copy()
+        shared_out(complete, [keys[first::at_once] for first in range(min(at_once, len(keys)))])
         propagate_once(pixels, unknown, flow, LENIENT, strain=strain, mismatch=mismatch, doubted=doubted, luma=luma)
         nearest = np.array(keys, np.int16)[np.abs(np.subtract.outer(range(len(origin)), keys)).argmin(1)]
         np.copyto(origin, nearest[:, None, None], where=before & ~unknown)

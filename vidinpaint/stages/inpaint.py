@@ -32,6 +32,7 @@ from vidinpaint.stages.uses_inpainters import (
     curation_setting,
     detail_setting,
     image_synthesis,
+    is_thread_safe,
 )
 from vidinpaint.video.pixels.colour import luma_of, rgb_from_planes
 
@@ -42,6 +43,7 @@ HARDLY_FOUND = 0.9
 """Unfilled share of thin masks from which on a window that has its shot alone does better with reference frames."""
 DISTURBED = 0.05  # share of a mask that something passes, at which a frame counts half as a key frame
 PATCHES, MOVING_PATCHES, SMOOTH = "patchmatch", "video_patchmatch", "harmonic"
+AT_ONCE, MAX_AT_ONCE = 4, 1_000_000  # key frames that are synthesised at the same time, and their pixels
 MAX_MOVING = 1_000_000  # pixels of all frames of a crop whose motion is synthesised; a core takes two minutes
 
 
@@ -112,9 +114,10 @@ class Inpaint(UsesInpainters):
         origin = synthesise_remaining(
             pixels, unknown, own_flow, key_frames, remainder, mismatch, propagated.doubted,
             key_frames.preference() * _calm(propagated, own_flow), propagated.strain, propagated.luma, self.spacing,
+            key_frames.at_once,
         )  # fmt: skip
         source = propagated.source_with(Source.SYNTHESISED, propagated.unfilled)
-        for key, key_source in key_frames.sources.items():
+        for key, key_source in sorted(key_frames.sources.items()):
             source[(origin == key) & propagated.unfilled] = _prevailing(key_source)
             source[key] = np.where(key_source == Source.ORIGINAL, source[key], key_source)
         return self._with_motion(propagated, Canvas(pixels, source, mismatch, luma=propagated.luma), flow)
@@ -172,6 +175,13 @@ class _KeyFrames:
         unfilled = source == Source.UNFILLED
         self.sources[number] = np.where(unfilled, np.uint8(Source.SYNTHESISED), source)
         return self.synthesise(image, unfilled) if unfilled.any() else image
+
+    @property
+    def at_once(self) -> int:
+        """How many may be inpainted at the same time; looking up reference frames keeps all threads busy by itself."""
+        if self.reference_frames or not is_thread_safe(self.synthesise):
+            return 1
+        return max(1, min(AT_ONCE, MAX_AT_ONCE // self.crop.area))
 
     def preference(self) -> np.ndarray | float:
         """float64 (T,): weights of the frames; a frame in which something passes by shows the background badly."""

@@ -68,16 +68,28 @@ def image_synthesis(name: str, options: Options, detail: float, curation: bool =
     inpainter = build_inpainter(name, options)
     if not isinstance(inpainter, ImageInpainter):
         raise SettingError("an inpainter for images", f"{name!r}, which is for videos", "Choose another method.")
+    return _Synthesis(inpainter, detail, curation)
 
-    def synthesise(image: np.ndarray, mask: np.ndarray) -> np.ndarray:
-        if curation and type(inpainter) is PatchMatch:
+
+def is_thread_safe(synthesise: InpaintImage) -> bool:
+    """Whether several threads may call it at once; that is not asked of networks, nor of other packages' methods."""
+    return isinstance(synthesise, _Synthesis) and type(synthesise.inpainter) is PatchMatch
+
+
+@dataclass(frozen=True)
+class _Synthesis:
+    inpainter: ImageInpainter
+    detail: float
+    curation: bool
+
+    def __call__(self, image: np.ndarray, mask: np.ndarray) -> np.ndarray:
+        inpainter = self.inpainter
+        if self.curation and type(inpainter) is PatchMatch:
             patches = partial(inpaint_array, CuratedPatches(inpainter), image, mask)
             result = with_repeats(patches, image, mask) if inpainter.repeats else patches()
         else:
             result = inpaint_array(inpainter, image, mask)
-        if detail == 1 or isinstance(inpainter, Harmonic):
+        if self.detail == 1 or isinstance(inpainter, Harmonic):
             return result
         smooth = inpaint_array(Coherence(), image, mask)
-        return np.where(mask[..., None], smooth + np.float32(detail) * (result - smooth), result)
-
-    return synthesise
+        return np.where(mask[..., None], smooth + np.float32(self.detail) * (result - smooth), result)

@@ -107,9 +107,9 @@ def improve(
     image float32 (H, W, CHANNELS) in [0, 1] with a guess under the mask; scans: number of scans, alternately forward
     and backward; reach: of the first random search, in pixels.
     """
-    levels = np.clip(image * 255 + 0.5, 0, 255).astype(np.uint8)
-    radius = search.radius
-    padded = np.pad(levels, ((radius, radius), (radius, radius), (0, 0))).reshape(levels.shape[0] + 2 * radius, -1)
+    levels, radius = cv2.convertScaleAbs(np.maximum(image, 0), alpha=255), search.radius
+    padded = cv2.copyMakeBorder(levels, radius, radius, radius, radius, cv2.BORDER_CONSTANT)
+    padded = padded.reshape(len(padded), -1)
     matches = matches.copy()
     distances = np.empty(len(matches), np.int32)
     run_in_ranges(_measure, len(matches), search, padded, matches, distances)

@@ -8,6 +8,8 @@ Gousseau, Perez 2014, Video Inpainting of Complex Scenes, section 3.3).
 import cv2
 import numpy as np
 
+from vidinpaint.numerics.channels import channel_mean
+
 SIZE = 3  # pixels, side of the square in which roughness is measured
 GAIN = 8.0  # of roughness relative to colours; found on photographs
 
@@ -18,7 +20,7 @@ def with_texture(image: np.ndarray, mask: np.ndarray) -> np.ndarray:
     Roughness is the mean absolute difference of horizontal neighbours plus that of vertical ones, times GAIN; only
     pairs of known pixels count.
     """
-    grey = image.mean(2)
+    grey = channel_mean(image)
     roughness = np.zeros(mask.shape, np.float32)
     for dy, dx in ((0, 1), (1, 0)):
         first = slice(0, mask.shape[0] - dy), slice(0, mask.shape[1] - dx)

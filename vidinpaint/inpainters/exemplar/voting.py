@@ -11,11 +11,13 @@ comparisons of patches per mask pixel.
 
 from typing import NamedTuple
 
+import cv2
 import numpy as np
 
 from vidinpaint.inpainters.exemplar.matching import CHANNELS, Search
 from vidinpaint.numerics.channels import channel_max
 from vidinpaint.numerics.kernels import inner, kernel, run_in_ranges
+from vidinpaint.numerics.simd import filled, load, store
 
 DECAY = 0.6  # factor of the weight of a vote per pixel of depth of the centre of the patch
 DEEP = 32  # pixels of depth beyond which it no longer falls, or all votes would have MIN_WEIGHT
@@ -24,7 +26,6 @@ SWEEPS = 12  # of relaxation: few suffice, as the coarser size provides the righ
 MIN_WEIGHT = np.float32(1e-30)  # of a match and of a sum of weights: smaller numbers would underflow to zero
 OMEGA = 1.6  # of successive over-relaxation
 EDGE = 0.01  # voted difference across which two pixels are tied with a quarter of the strength
-NONE, ONE = (np.float32(0),) * CHANNELS, np.uint64(1)
 DETAIL_SCREEN, DETAIL_SWEEPS, DETAIL_OMEGA = 0.3, 4, 1.2  # reach a pixel or two
 
 
@@ -56,7 +57,7 @@ def vote(
     votes = Votes(*(np.zeros(image.shape, np.float32) for _ in range(3)))
     weights = DECAY ** np.minimum(search.depth, DEEP) * np.exp(-(distances - distances.min()) / max(spread, 1e-6))
     weights = np.maximum(weights, MIN_WEIGHT).astype(np.float32)
-    run_in_ranges(_vote, len(y), image, votes, y, x, search, matches, weights)
+    run_in_ranges(_vote, len(y), np.ascontiguousarray(image), votes, y, x, search, matches, weights)
     return votes
 
 
@@ -87,9 +88,15 @@ def _relaxed(
     image: np.ndarray, mask: np.ndarray, votes: Votes, ties: np.ndarray, screen: float, sweeps: int, omega: float
 ) -> np.ndarray:
     """ties float32 (H, W, 2): weights of the differences to the right and downwards."""
-    y, x = (axis.astype(np.int32) for axis in np.nonzero(mask))
-    result = image.copy()
-    _relax(result, votes, ties, y, x, sweeps, np.float32(omega), np.float32(screen))
+    if image.shape[2] < CHANNELS:  # a fourth channel fills a vector, and changes no other
+        padded, *more = (cv2.cvtColor(each, cv2.COLOR_RGB2RGBA) for each in (image, *votes))
+        return _relaxed(padded, mask, Votes(*more), ties, screen, sweeps, omega)[..., :3].copy()
+    result, places = image.copy(), np.flatnonzero(mask)
+    equations = np.empty((len(places), 2, 4), np.float32)
+    _write_equations(
+        Votes(*map(np.ascontiguousarray, votes)), ties, places, np.float32(screen), np.float32(omega), equations
+    )
+    _relax(result.reshape(-1, CHANNELS), mask.shape[1], places, equations, sweeps, np.float32(omega))
     return result
 
 
@@ -101,55 +108,55 @@ def _vote(start, stop, image, votes, ys, xs, search, matches, weights):  # type:
     for k in range(start, stop):
         y, x = np.int64(ys[k]), np.int64(xs[k])
         total, total_across, total_down = np.float32(0), np.float32(0), np.float32(0)
-        mean = mean_across = mean_down = NONE
+        mean = mean_across = mean_down = filled(0.0, CHANNELS)
         for j in range(max(0, y - radius), min(height, y + radius + 1)):
             for i in range(max(0, x - radius), min(width, x + radius + 1)):
                 n = entry[np.uint64(j), np.uint64(i)]
                 if n < 0:
                     continue
-                v, u = np.uint64(matches[n, 0] + (y - j)), np.uint64(matches[n, 1] + (x - i))
-                w, own = weights[n], _pixel(image, v, u)
-                total, mean = total + w, _added(mean, w, own, NONE)
+                patch = np.uint32(n)
+                v, u = matches[patch, 0] + (y - j), matches[patch, 1] + (x - i)
+                w, own = weights[patch], _pixel(image, v, u)
+                total, mean = total + w, mean + w * own
                 if i > x - radius and x + 1 < width:  # the patch covers the next pixel too
-                    total_across, mean_across = total_across + w, _added(mean_across, w, _pixel(image, v, u + ONE), own)
+                    total_across, mean_across = total_across + w, mean_across + w * (_pixel(image, v, u + 1) - own)
                 if j > y - radius and y + 1 < height:
-                    total_down, mean_down = total_down + w, _added(mean_down, w, _pixel(image, v + ONE, u), own)
-        for c in range(CHANNELS):
-            value[y, x, c] = mean[c] / max(total, MIN_WEIGHT)
-            across[y, x, c] = mean_across[c] / max(total_across, MIN_WEIGHT)
-            down[y, x, c] = mean_down[c] / max(total_down, MIN_WEIGHT)
+                    total_down, mean_down = total_down + w, mean_down + w * (_pixel(image, v + 1, u) - own)
+        store(value, (y, x, 0), mean / max(total, MIN_WEIGHT))
+        store(across, (y, x, 0), mean_across / max(total_across, MIN_WEIGHT))
+        store(down, (y, x, 0), mean_down / max(total_down, MIN_WEIGHT))
 
 
 @inner
 def _pixel(image, y, x):  # type: ignore[no-untyped-def]
-    """Its four channels as a tuple, which stays in the processor's registers."""
-    return image[y, x, 0], image[y, x, 1], image[y, x, 2], image[y, x, 3]
-
-
-@inner
-def _added(sums, w, a, b):  # type: ignore[no-untyped-def]
-    """sums + w (a - b), of four channels."""
-    steps = a[0] - b[0], a[1] - b[1], a[2] - b[2], a[3] - b[3]
-    return sums[0] + w * steps[0], sums[1] + w * steps[1], sums[2] + w * steps[2], sums[3] + w * steps[3]
+    return load(image, (y, x, 0), CHANNELS)
 
 
 @kernel
-def _relax(image, votes, ties, ys, xs, sweeps, omega, screen):  # type: ignore[no-untyped-def]
-    value, across, down = votes
-    height, width, channels = image.shape
-    none = np.float32(0)
+def _write_equations(votes, ties, places, screen, omega, equations):  # type: ignore[no-untyped-def]
+    """(N, 2, 4), times omega: what the votes give each pixel; the shares of those above, left, right and below."""
+    (value, across, down), (height, width, _), none = votes, ties.shape, np.float32(0)
+    for k, place in enumerate(places):
+        y, x = divmod(place, width)
+        up, left = ties[y - 1, x, 1] if y else none, ties[y, x - 1, 0] if x else none
+        below, right = ties[y, x, 1] if y < height - 1 else none, ties[y, x, 0] if x < width - 1 else none
+        held = screen * min(ties[y, x, 0], ties[y, x, 1])
+        voted = held * _pixel(value, y, x) - below * _pixel(down, y, x) - right * _pixel(across, y, x)
+        voted += up * _pixel(down, max(y - 1, 0), x) + left * _pixel(across, y, max(x - 1, 0))
+        factor = omega / (held + up + left + below + right)
+        store(equations, (k, 0, 0), factor * voted)
+        for side, tie in enumerate((up, left, right, below)):
+            equations[k, 1, side] = factor * tie
+
+
+@kernel
+def _relax(pixels, width, places, equations, sweeps, omega):  # type: ignore[no-untyped-def]
     for sweep in range(sweeps):
-        for n in range(len(ys)):
-            k = n if sweep % 2 == 0 else len(ys) - 1 - n
-            y, x = np.uint64(ys[k]), np.uint64(xs[k])  # unsigned: no test for negative indices
-            top, bottom = y - np.uint64(y > 0), y + np.uint64(ys[k] < height - 1)
-            first, last = x - np.uint64(x > 0), x + np.uint64(xs[k] < width - 1)
-            up, left = ties[top, x, 1] if y > 0 else none, ties[y, first, 0] if x > 0 else none
-            below, right = ties[y, x, 1] if bottom > y else none, ties[y, x, 0] if last > x else none
-            held = screen * min(ties[y, x, 0], ties[y, x, 1])
-            inverse = np.float32(1) / (held + up + left + below + right)
-            for c in range(channels):
-                total = held * value[y, x, c]
-                total += up * (image[top, x, c] + down[top, x, c]) + left * (image[y, first, c] + across[y, first, c])
-                total += below * (image[bottom, x, c] - down[y, x, c]) + right * (image[y, last, c] - across[y, x, c])
-                image[y, x, c] += omega * (total * inverse - image[y, x, c])
+        for n in range(len(places)):
+            k = np.uint64(n if sweep % 2 == 0 else len(places) - 1 - n)
+            new = load(equations, (k, 0, 0), CHANNELS) + (1 - omega) * load(pixels, (places[k], 0), CHANNELS)
+            for side, step in (0, -width), (3, width), (1, np.int64(-1)), (2, np.int64(1)):
+                new += equations[k, 1, side] * load(
+                    pixels, (min(max(places[k] + step, 0), len(pixels) - 1), 0), CHANNELS
+                )
+            store(pixels, (places[k], 0), new)

@@ -18,17 +18,16 @@ Sources: Fehrenbach, Mirebeau 2014, Sparse Non-Negative Stencils for Anisotropic
 """
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from typing import NamedTuple
 
 import numpy as np
 
-from vidinpaint.numerics.kernels import allocating_kernel, inner, kernel
+from vidinpaint.numerics.kernels import inner, kernel
 
 MAX_TURNS = 100  # of the decomposition; the number grows with the logarithm of the anisotropy
 
 
-@dataclass(frozen=True)
-class Equations:
+class Equations(NamedTuple):
     """The linear equations of N mask pixels, each linked to the pixels of its own stencil and to those that link to it.
 
     link      int32 (N, 6): indices of the neighbours at e_1, -e_1, e_2 ..., -1 where that is no mask pixel
@@ -52,7 +51,12 @@ def equations(start: np.ndarray, mask: np.ndarray, tensor: np.ndarray) -> Equati
     """
     index = np.full(mask.shape, -1, np.int32)
     index[mask] = np.arange(len(tensor), dtype=np.int32)
-    return Equations(*_link(index, start, *stencils(tensor)))
+    (weight, offset), count = stencils(tensor), len(tensor)
+    system = Equations(
+        np.full((count, 6), -1, np.int32), weight, np.zeros(count), np.zeros(count), np.zeros((count, 3))
+    )
+    _link(index, start, offset, system)
+    return system
 
 
 def solve(system: Equations, values: np.ndarray, tolerance: float, iterations: int) -> Iterator[float]:
@@ -60,7 +64,7 @@ def solve(system: Equations, values: np.ndarray, tolerance: float, iterations: i
 
     Stops when no equation on its own would change its value by tolerance or more, or after all iterations.
     """
-    residual = system.right - _product(system.link, system.weight, system.fixed, values)
+    residual = system.right - _product(system, values)
     # a pixel in a corner of the image may have no link at all: it keeps its value
     inverse = np.divide(1, system.diagonal, out=np.zeros(len(values)), where=system.diagonal > 0)
     direction, previous_energy = np.zeros_like(values), 1.0
@@ -68,17 +72,22 @@ def solve(system: Equations, values: np.ndarray, tolerance: float, iterations: i
         energy, largest = _next_direction(residual, inverse, direction, previous_energy)
         if largest < tolerance:
             break
-        image = _product(system.link, system.weight, system.fixed, direction)
+        image = _product(system, direction)
         _move(values, residual, direction, image, energy)
         previous_energy = energy
         if done % 16 == 0:
             yield done / iterations
 
 
-@allocating_kernel
-def stencils(tensor):  # type: ignore[no-untyped-def]
+def stencils(tensor: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
     """The decomposition of each tensor (N, 3): weights float64 (N, 3), offsets int64 (N, 3, 2) as (dx, dy)."""
     weight, offset = np.empty((len(tensor), 3)), np.empty((len(tensor), 3, 2), np.int64)
+    _decompose(tensor, weight, offset)
+    return weight, offset
+
+
+@kernel
+def _decompose(tensor, weight, offset):  # type: ignore[no-untyped-def]
     for n in range(len(tensor)):
         xx, xy, yy = tensor[n]
         a, b, c = (1, 0), (0, 1), (-1, -1)
@@ -94,7 +103,6 @@ def stencils(tensor):  # type: ignore[no-untyped-def]
             weight[n, k] = max(0.0, -_inner(xx, xy, yy, b, c))
             offset[n, k, 0], offset[n, k, 1] = -a[1], a[0]
             a, b, c = b, c, a
-    return weight, offset
 
 
 @inner
@@ -102,12 +110,11 @@ def _inner(xx, xy, yy, u, v):  # type: ignore[no-untyped-def]
     return xx * u[0] * v[0] + xy * (u[0] * v[1] + u[1] * v[0]) + yy * u[1] * v[1]
 
 
-@allocating_kernel
-def _link(index, start, weight, offset):  # type: ignore[no-untyped-def]
-    """The fields of `Equations`; index int32 (H, W): indices of the mask pixels, -1 where known."""
+@kernel
+def _link(index, start, offset, system):  # type: ignore[no-untyped-def]
+    """Complete the `Equations`; index int32 (H, W): indices of the mask pixels, -1 where known."""
     height, width = index.shape
-    link = np.full((len(weight), 6), -1, np.int32)
-    fixed, diagonal, right = np.zeros(len(weight)), np.zeros(len(weight)), np.zeros((len(weight), 3))
+    link, weight, fixed, diagonal, right = system
     for y in range(height):
         for x in range(width):
             n = index[y, x]
@@ -129,13 +136,17 @@ def _link(index, start, weight, offset):  # type: ignore[no-untyped-def]
                     fixed[n] += 2 * w
                     for c in range(3):
                         right[n, c] += 2 * w * start[v, u, c]
-    return link, weight, fixed, diagonal, right
 
 
-@allocating_kernel
-def _product(link, weight, fixed, values):  # type: ignore[no-untyped-def]
+def _product(system: Equations, values: np.ndarray) -> np.ndarray:
     """The left-hand sides for values (N, 3)."""
-    result = np.zeros_like(values)
+    result = np.zeros(values.shape)
+    _add_product(system.link, system.weight, system.fixed, values, result)
+    return result
+
+
+@kernel
+def _add_product(link, weight, fixed, values, result):  # type: ignore[no-untyped-def]
     for n in range(len(link)):
         red, green, blue = values[n, 0], values[n, 1], values[n, 2]
         reds, greens, blues = fixed[n] * red, fixed[n] * green, fixed[n] * blue
@@ -149,7 +160,6 @@ def _product(link, weight, fixed, values):  # type: ignore[no-untyped-def]
         result[n, 0] += reds
         result[n, 1] += greens
         result[n, 2] += blues
-    return result
 
 
 @kernel

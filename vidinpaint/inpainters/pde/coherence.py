@@ -29,6 +29,7 @@ from vidinpaint.inpainters.pde.anisotropic import equations, solve
 from vidinpaint.inpainters.pde.harmonic import Harmonic
 from vidinpaint.inpainters.pde.structure_tensor import directions, known_structure_tensor, structure_tensor
 from vidinpaint.inpainters.scales import CoarseToFine
+from vidinpaint.numerics.channels import pixels_in, put_pixels
 
 MAX_ITERATIONS = 1000  # some dozen are usual
 MIN_COHERENCE = 1e-6  # at which there is no diffusion along lines, whatever the threshold
@@ -73,11 +74,11 @@ class Coherence(CoarseToFine):
 
     def _diffused(self, guess: np.ndarray, mask: np.ndarray, tensor: np.ndarray) -> np.ndarray:
         """The steady state of diffusion along the directions of tensor (H, W, 3)."""
-        result, values = guess.copy(), guess[mask].astype(np.float64)
-        system = equations(guess, mask, self._diffusivity(tensor[mask]))
+        result, values = guess.copy(), pixels_in(guess, mask).astype(np.float64)
+        system = equations(guess, mask, self._diffusivity(pixels_in(tensor, mask)))
         for share in solve(system, values, self.tolerance, MAX_ITERATIONS):
             report_progress(share)
-        result[mask] = values
+        put_pixels(result, np.flatnonzero(mask), values)
         return result
 
     def _diffusivity(self, tensor: np.ndarray) -> np.ndarray:

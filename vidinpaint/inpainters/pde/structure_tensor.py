@@ -63,4 +63,4 @@ def _products(image: np.ndarray) -> np.ndarray:
     """grad I grad I^T, summed over the colours, (H, W, 3); with Scharr's differences, which favour no direction."""
     dx = cv2.Scharr(image, cv2.CV_32F, 1, 0, scale=1 / 32, borderType=cv2.BORDER_REPLICATE)
     dy = cv2.Scharr(image, cv2.CV_32F, 0, 1, scale=1 / 32, borderType=cv2.BORDER_REPLICATE)
-    return np.stack([(dx * dx).sum(2), (dx * dy).sum(2), (dy * dy).sum(2)], axis=2)
+    return cv2.merge([cv2.transform(each, np.ones((1, image.shape[2]))) for each in (dx * dx, dx * dy, dy * dy)])

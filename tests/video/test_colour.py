@@ -74,10 +74,11 @@ def test_chroma_comes_back_from_full_size(length, centred):
         np.testing.assert_allclose(back, chroma, atol=1e-6)
 
 
-def test_upsampling_is_linear():
-    chroma = np.array([0, 4], np.float32)
-    assert upsample(chroma, 0, False).tolist() == [0, 2, 4, 4]
-    assert upsample(chroma, 0, True).tolist() == [0, 1, 3, 4]
+@pytest.mark.parametrize("axis", [0, 1])
+def test_upsampling_is_linear(axis):
+    chroma = np.array([[0], [4]], np.float32).swapaxes(0, axis)
+    assert upsample(chroma, axis, False).ravel().tolist() == [0, 2, 4, 4]
+    assert upsample(chroma, axis, True).ravel().tolist() == [0, 1, 3, 4]
 
 
 @pytest.mark.parametrize("full_range", [False, True])

@@ -8,6 +8,7 @@ from vidinpaint.core.progress import Progress, SilentProgress
 from vidinpaint.execution.jobs.job import Job, mask_texts
 from vidinpaint.execution.options import resolved_settings
 from vidinpaint.execution.run_job import run_job
+from vidinpaint.video.pixels.chroma import upsample
 from vidinpaint.video.pixels.clean_chroma import clean_chroma
 
 HEIGHT, WIDTH = 96, 128  # pixels
@@ -32,7 +33,7 @@ def warm_up(progress: Progress | None = None) -> float:
         _compile("inpaint_each_frame", ["inpaint.method=patchmatch"], static, _masks(0, len(static)), progress)
         _compile("object_removal", [], moving, _masks(0, len(moving)), progress)
         _compile("object_removal", [], _with_object(moving), _masks(0, len(moving)), progress)
-        _clean_chroma(moving[0, ..., 0])
+        _chroma(moving[0, ..., 0])
     return sum(seconds)
 
 
@@ -44,10 +45,11 @@ def _compile(
     run_job(job, frames, None, progress or SilentProgress(), None)
 
 
-def _clean_chroma(plane: np.ndarray) -> None:
+def _chroma(plane: np.ndarray) -> None:
     """What runs only where a clip with subsampled chroma is encoded."""
     mask = _masks(0, 1)[0]
     clean_chroma([plane, plane], plane.astype(np.float32), mask, mask, mask, 255)
+    upsample(plane.astype(np.float32), 0, centred=True)
 
 
 def _clip(speed: int) -> np.ndarray:

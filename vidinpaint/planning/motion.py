@@ -4,6 +4,9 @@ Kuglin and Hines 1975, The phase correlation image alignment method. The speed d
 background behind a mask has to come into view, and flow needs most of what moves through a crop.
 """
 
+from collections.abc import Sequence
+from functools import lru_cache
+
 import cv2
 import numpy as np
 
@@ -22,13 +25,19 @@ def shift(before: np.ndarray, after: np.ndarray) -> float:
 
 
 def _by_phases(first: np.ndarray, second: np.ndarray) -> float:
-    window = cv2.createHanningWindow(first.shape[::-1], cv2.CV_32F)
+    window, (zero_x, zero_y) = _window(first.shape)
     (dx, dy), peak = cv2.phaseCorrelate(first, second, window)
-    (zero_x, zero_y), _ = cv2.phaseCorrelate(first, first, window)  # for some sizes, not 0 in OpenCV
     if not peak >= MIN_PEAK:
         return 0.0
     length = float(np.hypot(dx - zero_x, dy - zero_y))
     return length / int(first.shape[0])
+
+
+@lru_cache(4)
+def _window(shape: tuple[int, ...]) -> tuple[np.ndarray, Sequence[float]]:
+    """The weights of the pixels, and the shift of a picture against itself: for some sizes, not 0 in OpenCV."""
+    noise = np.random.default_rng(0).random(shape, np.float32)
+    return cv2.createHanningWindow(shape[::-1], cv2.CV_32F), cv2.phaseCorrelate(noise, noise)[0]
 
 
 def _swing(first: np.ndarray, second: np.ndarray) -> float:

@@ -11,6 +11,7 @@ from vidinpaint.weights.onnx_network import OnnxNetwork
 
 MEAN = np.array((0.485, 0.456, 0.406), np.float32)  # of the training images, in the order that PP-OCR feeds them: BGR
 DEVIATION = np.array((0.229, 0.224, 0.225), np.float32)
+AS_TRAINED = np.column_stack([np.eye(3)[::-1] / 255, -MEAN]) / DEVIATION[:, None]  # from RGB in 0..255
 STRIDE = 32  # the network halves its input five times
 LEAST_SCORE = 0.5  # of the mean probability of a line; the value of PP-OCR
 LARGEST_SCALE = 2.0  # of small pictures, whose letters have too few pixels for the network; more shows it nothing new
@@ -42,7 +43,7 @@ class LineDetector:
         """float32 (h, w), 0 to 1."""
         height, width = picture.shape[:2]
         padded = np.zeros((-(-height // STRIDE) * STRIDE, -(-width // STRIDE) * STRIDE, 3), np.float32)
-        padded[:height, :width] = (picture[..., ::-1] / np.float32(255) - MEAN) / DEVIATION
+        padded[:height, :width] = cv2.transform(picture.astype(np.float32), AS_TRAINED)
         return self._network(padded)[0, 0, :height, :width]
 
 

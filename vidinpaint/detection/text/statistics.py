@@ -7,6 +7,7 @@ import numpy as np
 
 from vidinpaint.detection.text.looks import Look
 from vidinpaint.detection.text.timing import FULL
+from vidinpaint.numerics.median import median
 
 NEAR = 4  # frames on each side of a change that are averaged: few, so that the background is almost the same
 
@@ -43,7 +44,7 @@ def line_statistics(look: Look, visibility: np.ndarray, start: int, stop: int) -
     full = np.flatnonzero(shown & (visibility > FULL))
     chosen = full if len(full) else np.flatnonzero(shown)
     frames = look.grey[chosen]
-    level = np.median(frames, axis=0).astype(np.float32)
+    level = median(frames.astype(np.float32))
     deviation = _deviation(frames - level, visibility[chosen]) if len(chosen) > 1 else None
     absent_before, absent_after = np.flatnonzero(look.frames < start), np.flatnonzero(look.frames >= stop)
     pairs = [(start, absent_before[::-1], full[:NEAR]), (stop, absent_after, full[-NEAR:])]

@@ -6,6 +6,7 @@ import numpy as np
 
 from vidinpaint.detection.text.looks import Look
 from vidinpaint.detection.text.planes import core, high_frequencies
+from vidinpaint.numerics.threads import in_threads
 
 HALF = 0.5
 """A line that is less visible in its outermost frame fades: one frame more shows it too faintly to be measured."""
@@ -65,7 +66,7 @@ def visible(look: Look) -> np.ndarray:
     height = look.track.box.height
     own = look.track.box.within(look.box)
     part = core(own).within(own).slices
-    high = np.stack([high_frequencies(image, height)[part] for image in look.grey[:, *own.slices]])
+    high = np.stack(in_threads(lambda image: high_frequencies(image, height)[part], look.grey[:, *own.slices]))
     shown = (look.frames >= look.track.first) & (look.frames <= look.track.last)
     for _ in range(2):  # the second time with the frames that show it fully
         line = np.median(high[shown], axis=0)

@@ -11,6 +11,7 @@ import numpy as np
 from vidinpaint.detection.text.linking import SHARED, TALLER, rows, share
 from vidinpaint.detection.text.looks import Look
 from vidinpaint.detection.text.probability_map import FindLines, Found
+from vidinpaint.numerics.median import median
 
 OVERLOOKED = 8  # heights of the line at the left and the right, in which there may be words that were not found
 
@@ -21,8 +22,8 @@ def whole_line(look: Look, find: FindLines) -> Look:
     shown = (look.frames >= track.first) & (look.frames <= track.last)
     height = track.box.height
     near = track.box.within(seen).expanded(OVERLOOKED * height, height, seen.width, seen.height)
-    median = np.median(look.grey[shown][:, *near.slices], axis=0).astype(np.uint8)
-    found = [line.moved(seen.x + near.x, seen.y + near.y) for line in find(np.repeat(median[..., None], 3, 2))]
+    steady = median(look.grey[shown, *near.slices].astype(np.float32)).astype(np.uint8)
+    found = [line.moved(seen.x + near.x, seen.y + near.y) for line in find(np.repeat(steady[..., None], 3, 2))]
     box = track.box
     for line in rows([Found(box, track.confidence), *found]):
         if share(line.box, track.box) >= SHARED and line.box.height < TALLER * track.box.height:

@@ -30,7 +30,7 @@ from vidinpaint.video.containers.kinds import container_kind
 from vidinpaint.video.containers.languages import with_known_language
 from vidinpaint.video.containers.muxing_errors import output_errors
 from vidinpaint.video.containers.opacity import TAG, has_opacity
-from vidinpaint.video.containers.segments import index_segments, timed_packets
+from vidinpaint.video.containers.segments import index_segments, open_packets, timed_packets
 from vidinpaint.video.containers.stream_header import KEPT, side_data_boxes, with_boxes
 from vidinpaint.video.containers.text_subtitles import add_text, text_codec, with_converted
 from vidinpaint.video.containers.timecode import time_code_offset, with_moved_code
@@ -201,7 +201,7 @@ def _kept_boxes(source: Path | None) -> dict[bytes, bytes]:
 
 def _has_opacity(segment: Path) -> bool:
     """Whether the packets of a segment have a second picture with the opacity."""
-    with av.open(str(segment)) as container:
+    with open_packets(segment) as container:
         return has_opacity(next(container.demux(video=0)))
 
 

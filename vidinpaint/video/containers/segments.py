@@ -6,6 +6,7 @@ from pathlib import Path
 
 import av
 import numpy as np
+from av.container import InputContainer
 
 from vidinpaint.core.errors import OutputError
 from vidinpaint.video.containers.opacity import restore_opacity
@@ -15,13 +16,18 @@ Index = list[np.ndarray]
 """For each segment the time stamps of its packets in decoding order: int64 (T,)."""
 
 
+def open_packets(segment: Path) -> InputContainer:
+    """A demuxer for the packets alone; to describe their stream, FFmpeg would first decode several frames."""
+    return av.open(str(segment), options={"skip_frame": "all"})
+
+
 def index_segments(segments: Sequence[Path], time_base: Fraction) -> Index:
     """The time stamps of each segment's packets, in units of `time_base` seconds."""
     return [_stamps(segment, time_base) for segment in segments]
 
 
 def _stamps(segment: Path, time_base: Fraction) -> np.ndarray:
-    with av.open(str(segment)) as container:
+    with open_packets(segment) as container:
         stream = container.streams.video[0]
         first = int(container.metadata[FIRST_PTS])
         packets = [packet.pts for packet in container.demux(stream) if packet.size]
@@ -60,7 +66,7 @@ def timed_packets(
     durations = np.diff(shown, append=shown[-1] + step)
     position = 0
     for segment, stamps in zip(segments, index):
-        with av.open(str(segment)) as container:
+        with open_packets(segment) as container:
             packets = (packet for packet in container.demux(container.streams.video[0]) if packet.size)
             for packet, stamp in zip(packets, stamps.tolist()):
                 restore_opacity(packet)

@@ -6,26 +6,41 @@ of Le Gall and Tabatabai 1988; for samples between two pixels it is the partner 
 (1, 3, 3, 1)/4 (Cohen, Daubechies and Feauveau 1992, table 6.2). Planes are extended by repeating the last sample.
 """
 
+import cv2
 import numpy as np
+
+from vidinpaint.numerics.kernels import kernel, read_only
+
+_LEFT, _CENTRED = np.array([[-1, 2, 6, 2, -1], [0, -2, 6, 6, -2]], np.float32)[..., None] / 8
 
 
 def upsample(chroma: np.ndarray, axis: int, centred: bool) -> np.ndarray:
-    """Twice as many samples along `axis` of a float array.
+    """Twice as many samples along `axis` of a plane float32 (h, w).
 
     centred: True if a sample sits between its two pixels (4:2:0 vertically), False if it sits on the first ("left").
     """
-    values = np.moveaxis(chroma, axis, 0)
-    before = np.concatenate([values[:1], values[:-1]])
-    after = np.concatenate([values[1:], values[-1:]])
-    result = np.empty_like(values, shape=(2 * len(values), *values.shape[1:]))  # rows stay rows in memory
-    if centred:
-        weighted = values * np.float32(0.75)
-        result[0::2] = weighted + np.float32(0.25) * before
-        result[1::2] = weighted + np.float32(0.25) * after
-    else:
-        result[0::2] = values
-        result[1::2] = np.float32(0.5) * (values + after)
-    return np.moveaxis(result, 0, axis)
+    result = np.empty((chroma.shape[0] << (1 - axis), chroma.shape[1] << axis), np.float32)
+    before, after = np.array([0.25, 0.25] if centred else [0, 0.5], np.float32)
+    _interpolate(read_only(chroma), axis, before, after, result)
+    return result
+
+
+@kernel
+def _interpolate(chroma, axis, before, after, result):  # type: ignore[no-untyped-def]
+    """before, after: the shares of a sample's neighbours in its first and its second pixel."""
+    rows, last = len(chroma), chroma.shape[1] - 1
+    for y in range(rows):
+        own = chroma[y]
+        if axis == 0:
+            above, below = chroma[max(y - 1, 0)], chroma[min(y + 1, rows - 1)]
+            for x in range(len(own)):
+                result[2 * y, x] = own[x] + before * (above[x] - own[x])
+                result[2 * y + 1, x] = own[x] + after * (below[x] - own[x])
+        else:
+            result[y, 0], result[y, -1], between = own[0], own[last], result[y, 1:]
+            for x in range(last):
+                step = own[x + 1] - own[x]
+                between[2 * x], between[2 * x + 1] = own[x] + after * step, own[x + 1] - before * step
 
 
 def with_reach(masks: np.ndarray, axis: int, step: int) -> np.ndarray:
@@ -36,7 +51,7 @@ def with_reach(masks: np.ndarray, axis: int, step: int) -> np.ndarray:
     most step - 1 pixels beyond the block, wherever the sample sits.
     """
     result = masks.copy()
-    values, widened = np.moveaxis(masks, axis, 0), np.moveaxis(result, axis, 0)
+    values, widened = masks.swapaxes(0, axis), result.swapaxes(0, axis)
     for shift in range(1, step):
         widened[shift:] |= values[:-shift]
         widened[:-shift] |= values[shift:]
@@ -44,25 +59,9 @@ def with_reach(masks: np.ndarray, axis: int, step: int) -> np.ndarray:
 
 
 def downsample(samples: np.ndarray, axis: int, centred: bool) -> np.ndarray:
-    """Half as many samples (rounded up) along `axis` of a float array; inverts `upsample` of the same `centred`."""
-    values = np.moveaxis(samples, axis, 0)
-    odd = len(values) % 2
-    end = values[-1:]
-    if centred and odd and len(values) > 1:  # the missing pixel would equal the last chroma sample
-        end = np.float32(1.5) * values[-1:] - np.float32(0.5) * values[-2:-1]
-    start = values[:1]
-    padded = np.concatenate([start, start, values, end, end, end])
-    count = (len(values) + 1) // 2
-
-    def tap(offset: int) -> np.ndarray:
-        return padded[2 + offset : 2 + offset + 2 * count : 2]
-
-    if centred:
-        result = np.float32(0.75) * (tap(0) + tap(1)) - np.float32(0.25) * (tap(-1) + tap(2))
-    else:
-        result = (
-            np.float32(0.75) * tap(0)
-            + np.float32(0.25) * (tap(-1) + tap(1))
-            - np.float32(0.125) * (tap(-2) + tap(2))
-        )  # fmt: skip
-    return np.moveaxis(result, 0, axis)
+    """Half as many samples (rounded up) along `axis` of a plane; inverts `upsample` of the same `centred`."""
+    taps, along = (_CENTRED if centred else _LEFT), samples.swapaxes(0, axis)
+    if centred and len(along) % 2 and len(along) > 1:  # the missing pixel would equal the last chroma sample
+        samples = np.concatenate([along, 1.5 * along[-1:] - 0.5 * along[-2:-1]]).swapaxes(0, axis)
+    filtered = cv2.filter2D(samples, -1, taps.swapaxes(0, axis), borderType=cv2.BORDER_REPLICATE)
+    return np.asarray(filtered[:, ::2] if axis else filtered[::2])

@@ -8,12 +8,14 @@ pixels lie outside the mask hold so little of the colour that their chroma tells
 
 from collections.abc import Sequence
 
-import cv2
 import numpy as np
 
-from vidinpaint.numerics.kernels import kernel
+from vidinpaint.numerics.kernels import inner, kernel
+from vidinpaint.numerics.morphology import dilate
+from vidinpaint.numerics.simd import LANES, filled, load, store, total, where
 
 _RADIUS = 3  # chroma samples around a leaked one that are averaged
+_BORDER = LANES - _RADIUS - 1  # a row of them is read as one vector
 _DISTANCE = 1.2  # chroma samples, standard deviation of the weights by distance
 _DIFFERENCE = 0.04  # of the range of codes, standard deviation of the weights by luma and by chroma
 _NEGLIGIBLE = 12  # exponent of a weight that changes no code
@@ -31,7 +33,7 @@ def clean_chroma(
 ) -> list[np.ndarray]:
     """The planes with means of clean samples nearby in place of the wanted ones among those that may hold a leak.
 
-    chroma   planes (h, w) of one frame
+    chroma   the two planes (h, w) of one frame
     luma     float32 (h, w), mean luma of each sample's pixels outside the mask; NaN where it has none
     leaked   bool (h, w), True for samples that may hold colour from under the mask
     covered  bool (h, w), True for samples with a pixel under the mask; they are leaked, too
@@ -41,97 +43,99 @@ def clean_chroma(
     The planes stay as they are where the mask has a margin, so that there is no leak: there, the leaked samples differ
     no more from their neighbours than clean samples do from theirs.
     """
-    hints = [luma, *(np.where(covered, np.float32(np.nan), plane) for plane in chroma)]
-    guide = _padded(np.stack(hints) / np.float32(peak), np.nan)
-    values = _padded(np.stack(chroma).astype(np.float32), 0)
-    shifted = np.argwhere(wanted & leaked) + _RADIUS
-    replaced = _replaced(values, _padded(~leaked, False), guide, shifted)
-    beside = cv2.dilate(leaked.astype(np.uint8), np.ones((3, 3), np.uint8)) > 0
-    clean = np.argwhere(beside & ~leaked) + _RADIUS
-    expected = _replaced(values, _padded(~beside, False), guide, clean)
-    outside = np.argwhere(leaked & np.isfinite(luma)) + _RADIUS
-    usual = np.abs(_differences(expected, values, clean)).mean()
+    values = np.stack([_padded(plane) for plane in chroma], dtype=np.float32)
+    guide = np.concatenate([_padded(luma)[None], np.where(_padded(covered), np.float32(np.nan), values)]) / peak
+    beside = dilate(leaked, 1, "square")
+    outside, clean = (np.flatnonzero(_padded(each)) for each in (leaked & np.isfinite(luma), beside & ~leaked))
+    replaced = _replaced(values, _padded(~leaked), guide, np.flatnonzero(_padded(wanted & leaked)))
+    usual = np.abs(_differences(_replaced(values, _padded(~beside), guide, clean), values, clean)).mean()
     differences = _differences(replaced, values, outside)
     if np.abs(differences).mean() < _LEAK * usual and np.abs(differences.mean(1)).max() < _SHIFT * usual:
         return list(chroma)
-    inside = (slice(_RADIUS, -_RADIUS), slice(_RADIUS, -_RADIUS))
-    return [np.rint(found[inside]).astype(plane.dtype) for found, plane in zip(replaced, chroma)]
+    return list(np.rint(replaced[:, _BORDER:-_BORDER, _BORDER:-_BORDER]).astype(chroma[0].dtype))
 
 
 def _replaced(values: np.ndarray, known: np.ndarray, guide: np.ndarray, places: np.ndarray) -> np.ndarray:
-    """The padded planes float32 (planes, h, w) with means of known samples nearby at the places int (n, 2).
+    """The padded planes float32 (2, h, w) with means of known samples nearby at flat places; `known` is changed.
 
     Samples without a known one nearby are replaced later, from samples replaced before; if nothing is known, nothing is
     replaced.
     """
-    result, known, left = values.copy(), known.copy(), np.ascontiguousarray(places)  # one layout: compiled once
-    while len(left):
-        means = np.full((len(left), len(values)), np.nan, np.float32)
-        _find_means(result, known, guide, left, _WEIGHTS, np.empty_like(_WEIGHTS), means)
-        near = np.isfinite(means[:, 0])
-        if not near.any():
-            break
-        rows, columns = left[near].T
-        result[:, rows, columns] = means[near].T
-        known[rows, columns] = True
-        left = left[~near]
+    result = values.copy()
+    _replace(result, known, guide, places, _BY_DISTANCE, np.empty_like(_BY_DISTANCE), np.zeros(len(places), bool))
     return result
 
 
 def _differences(found: np.ndarray, values: np.ndarray, places: np.ndarray) -> np.ndarray:
-    """Differences (planes, n) between values and what was found at the places; half a code more, for the rounding."""
-    rows, columns = places.T
-    differences = (values - found)[:, rows, columns] if len(places) else np.zeros((len(values), 1), np.float32)
+    """Differences (2, n) between values and what was found at the places; half a code more, for the rounding."""
+    differences = (values - found).reshape(2, -1).take(places, 1) if len(places) else np.zeros((2, 1), np.float32)
     return np.asarray(differences + np.copysign(np.float32(0.5), differences))
 
 
-def _padded(values: np.ndarray, constant: float) -> np.ndarray:
-    """With _RADIUS more samples on all sides of the last two axes."""
-    return np.pad(values, [(0, 0)] * (values.ndim - 2) + [(_RADIUS, _RADIUS)] * 2, constant_values=constant)
+def _padded(plane: np.ndarray) -> np.ndarray:
+    """With a border of zeros."""
+    padded = np.zeros((plane.shape[0] + 2 * _BORDER, plane.shape[1] + 2 * _BORDER), plane.dtype)
+    padded[_BORDER:-_BORDER, _BORDER:-_BORDER] = plane
+    return padded
 
 
 def _weights_by_distance() -> np.ndarray:
-    """float32 (side, side), for the samples around one."""
-    y, x = np.mgrid[-_RADIUS : _RADIUS + 1, -_RADIUS : _RADIUS + 1]
-    return np.asarray(np.exp(-(x**2 + y**2) / (2 * _DISTANCE**2)).astype(np.float32))
+    """float32 (side, LANES), for the samples around one."""
+    y, x = np.mgrid[-_RADIUS : _RADIUS + 1, -_RADIUS : _BORDER + 1]
+    return np.asarray((x <= _RADIUS) * np.exp(-(x**2 + y**2) / (2 * _DISTANCE**2)), np.float32)
 
 
-_WEIGHTS = _weights_by_distance()
+_BY_DISTANCE = _weights_by_distance()
 
 
 @kernel
-def _find_means(values, known, guide, places, weights, unlike, means):  # type: ignore[no-untyped-def]
-    """Weighted means (n, planes) of the known samples around each place; left as they are where there is none.
+def _replace(values, known, guide, places, weights, unlike, done):  # type: ignore[no-untyped-def]
+    has_grown = True
+    while has_grown:
+        has_grown = False
+        for k, place in enumerate(places):
+            if not done[k]:
+                y, x = divmod(place, known.shape[1])
+                done[k] = _take_mean(values, known, guide, y, x, weights, unlike)
+                has_grown |= done[k]
+        for k, place in enumerate(places):
+            known[divmod(place, known.shape[1])] = done[k]
 
-    unlike  (side, side), scratch: how much each sample differs from the place, in the guide; NaN there tells nothing
+
+@inner
+def _take_mean(values, known, guide, y, x, weights, unlike):  # type: ignore[no-untyped-def]
+    """Replace one sample by the weighted mean of the known ones around it; returns whether there are any.
+
+    unlike  room of the shape of the weights: how much each of them differs in the guide, in which NaN tells nothing
     """
-    side = len(weights)
-    for place in range(len(places)):
-        top, left = places[place, 0] - side // 2, places[place, 1] - side // 2
-        least = np.float32(np.inf)
-        for y in range(side):
-            for x in range(side):
-                unlike[y, x] = np.inf
-                if not known[top + y, left + x]:
-                    continue
-                total = np.float32(0)
-                for hint in range(len(guide)):
-                    step = guide[hint, top + y, left + x] - guide[hint, places[place, 0], places[place, 1]]
-                    if not np.isnan(step):
-                        total += step * step
-                unlike[y, x] = total / np.float32(2 * _DIFFERENCE**2)
-                least = min(least, unlike[y, x])
-        if least == np.inf:
-            continue
-        total = np.float32(0)
-        means[place] = 0
-        for y in range(side):
-            for x in range(side):
-                if unlike[y, x] - least > _NEGLIGIBLE:
-                    continue
-                weight = weights[y, x] * np.exp(least - unlike[y, x])  # most alike: weight by distance
-                total += weight
-                for plane in range(len(values)):
-                    means[place, plane] += weight * values[plane, top + y, left + x]
-        for plane in range(len(values)):
-            means[place, plane] /= total
+    top, left, lowest = y - _RADIUS, x - _RADIUS, filled(np.inf, LANES)
+    for row in range(len(weights)):
+        squares = where(load(known, (top + row, left), LANES) & (load(weights, (row, 0), LANES) > 0), 0, np.inf)
+        for hint in range(len(guide)):
+            step = load(guide, (hint, top + row, left), LANES) - guide[hint, y, x]
+            squares += max(0, step * step * (0.5 / _DIFFERENCE**2))
+        store(unlike, (row, 0), squares)
+        lowest = min(lowest, squares)
+    least = lowest[0]
+    for lane in range(LANES):
+        least = min(least, lowest[lane])
+    if least == np.inf:
+        return False
+    shares = first = second = filled(0.0, LANES)
+    for row in range(len(weights)):
+        weight = load(weights, (row, 0), LANES) * _falling(load(unlike, (row, 0), LANES) - least)
+        first += weight * load(values, (0, top + row, left), LANES)
+        second += weight * load(values, (1, top + row, left), LANES)
+        shares += weight
+    values[0, y, x], values[1, y, x] = total(first) / total(shares), total(second) / total(shares)
+    return True
+
+
+@inner
+def _falling(x):  # type: ignore[no-untyped-def]
+    """exp(-x) of a vector from 0 on, to 1e-4: by a series for its 64th root."""
+    small = min(x, _NEGLIGIBLE) / 64
+    power = 1 - small * (1 - small / 2)
+    for _ in range(6):
+        power *= power
+    return where(x > _NEGLIGIBLE, 0, power)

@@ -6,7 +6,7 @@ and, for full range, of JFIF. Chroma is sited left and, in 4:2:0, between two ro
 """
 
 from dataclasses import replace
-from functools import lru_cache, partial
+from functools import lru_cache, partial, reduce
 
 import cv2
 import numpy as np
@@ -188,8 +188,8 @@ def _without_leaks(
     height, width = planes[0].shape
     area = _aligned(box, format, width, height)
     masked = _placed(mask, box, area, format)
-    luma = planes[0][area.slices].astype(np.float32)
-    luma = np.pad(luma, [(0, whole - size) for whole, size in zip(masked.shape, luma.shape)], "edge")
+    below, right = masked.shape[0] - area.height, masked.shape[1] - area.width
+    luma = cv2.copyMakeBorder(planes[0][area.slices].astype(np.float32), 0, below, 0, right, cv2.BORDER_REPLICATE)
     seen = _of_blocks(np.add, (~masked).astype(np.float32), format)
     means = _of_blocks(np.add, np.where(masked, 0, luma), format) / np.where(seen, seen, np.nan)
     leaked = _block_max(_with_chroma_reach(masked, format), format)
@@ -316,8 +316,8 @@ def _block_max(values: np.ndarray, format: PixelFormat) -> np.ndarray:
 def _of_blocks(combine: np.ufunc, values: np.ndarray, format: PixelFormat) -> np.ndarray:
     """The values of each chroma block combined to one."""
     step_x, step_y = 1 << format.chroma_x, 1 << format.chroma_y
-    rows = combine.reduce([values[row::step_y] for row in range(step_y)])
-    return np.asarray(combine.reduce([rows[:, column::step_x] for column in range(step_x)]))
+    rows = reduce(combine, [values[row::step_y] for row in range(step_y)])
+    return np.asarray(reduce(combine, [rows[:, column::step_x] for column in range(step_x)]))
 
 
 def _write(

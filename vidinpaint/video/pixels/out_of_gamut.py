@@ -23,6 +23,8 @@ def out_of_gamut(shown: np.ndarray, pixels: np.ndarray, mask: np.ndarray) -> np.
     pixels  float32 (h, w, 3): RGB of the result, in [0, 1] under the mask
     mask    bool (h, w), True = inpainted; the pixels beside it change, too, since they share its chroma
     """
+    if shown.min() >= 0 and shown.max() <= 1:
+        return None
     ring, clipped = dilate(mask, RING, "square") & ~dilate(mask, LEAKED, "square"), np.clip(shown, 0, 1)
     if max(cv2.mean(cv2.absdiff(shown, clipped), ring.view(np.uint8))) < MIN_EXCESS:
         return None

@@ -6,6 +6,10 @@ import sys
 from pathlib import Path
 
 SAMPLES = Path(__file__).parents[2] / "sample_videos"
+NO_COMPILER = """
+import sys
+assert "numba.np.linalg" not in sys.modules, "Numba has started its compiler: see numerics/kernel_cache.py"
+"""
 KERNELS = """
 import gc, json
 from numba.core.registry import CPUDispatcher
@@ -29,6 +33,6 @@ def test_nothing_is_left_to_compile_after_warming_up(tmp_path: Path) -> None:
         (str(SAMPLES / "garden.mp4"), str(SAMPLES / "garden_mask"), str(tmp_path / "garden.mp4")),
         (str(SAMPLES / "lake.mp4"), str(SAMPLES / "lake_mask.mp4"), str(tmp_path / "lake.mp4")),
     ]
-    used = _kernels(f"from vidinpaint import inpaint\nfor each in {given!r}: inpaint(*each, end=0.3)")
+    used = _kernels(f"from vidinpaint import inpaint\nfor each in {given!r}: inpaint(*each, end=0.3){NO_COMPILER}")
     assert len(used) > 20
     assert not used - warmed

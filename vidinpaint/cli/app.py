@@ -35,6 +35,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
     state = State()
     # NumPy's threads would spin for 30 ms after each product of matrices, on cores that OpenCV and Numba need.
     os.environ.setdefault("OPENBLAS_THREAD_TIMEOUT", "4")
+    gc.set_threshold(20_000)  # with 700 new objects between two collections, these took .3 s of the imports
     atexit.register(gc.freeze)  # Python would search for cycles among all of Numba's objects, for .2 s
     for stream in (sys.stdout, sys.stderr):
         if isinstance(stream, TextIOWrapper) and stream.errors == "strict":  # names may hold what it cannot encode

@@ -23,6 +23,7 @@ import dataclasses
 import inspect
 from collections.abc import Callable, Collection, Mapping
 from contextlib import AbstractContextManager
+from functools import lru_cache
 from typing import Any, ClassVar, Literal, Protocol
 
 from vidinpaint.core.errors import GraphError, SettingError
@@ -247,8 +248,13 @@ def _changes(stage: Stage) -> str:
     return str(getattr(stage, "changes", ""))
 
 
-def _reads(stage: Stage) -> list[str]:
-    return [name for name in inspect.signature(type(stage).__call__).parameters if name != "self"]
+def _reads(stage: Stage) -> tuple[str, ...]:
+    return _parameters(type(stage).__call__)
+
+
+@lru_cache(256)
+def _parameters(method: Callable[..., Any]) -> tuple[str, ...]:
+    return tuple(name for name in inspect.signature(method).parameters if name != "self")
 
 
 def _configured(name: str, stage: Any, table: Mapping[str, Any]) -> Stage:

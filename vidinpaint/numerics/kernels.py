@@ -9,6 +9,8 @@ ranges in parallel on as many threads as `numba.get_num_threads()` says. To keep
   Numba compiles a function of its own,
 - calls each inner function in one place, since every call is compiled again,
 - leaves sorting, assignment to slices and other array operations to NumPy, outside of the kernel.
+
+Where the compiler finds no vector instructions by itself, `simd` has them.
 """
 
 from collections.abc import Callable
@@ -17,6 +19,7 @@ from typing import Any
 import numba
 import numpy as np
 
+from vidinpaint.numerics.kernel_cache import quickly_loaded
 from vidinpaint.numerics.threads import shared_out
 
 RANGES = 4
@@ -27,14 +30,19 @@ _VIEWS = {"_nrt": False}
 """References to arrays are not counted: kernels take views in their innermost loops, and all threads would wait for the
 same counters."""
 
-kernel = numba.njit(**_OPTIONS | _VIEWS)
+
+def _decorator(**options: Any) -> Callable[[Callable[..., Any]], Any]:
+    return lambda function: quickly_loaded(numba.njit(function, **_OPTIONS | _VIEWS | options))
+
+
+kernel = _decorator()
 """Decorator of a kernel: compiled at the first call, then kept in Numba's cache; runs without the interpreter."""
 
 inner = numba.njit(**_OPTIONS | _VIEWS | {"no_cpython_wrapper": True, "forceinline": True})
 """Decorator of a function that only kernels call, of which it becomes a part. It must not return arrays."""
 
 _REORDERED = {"fastmath": {"reassoc", "contract"}}
-vector_kernel = numba.njit(**_OPTIONS | _VIEWS | _REORDERED)
+vector_kernel = _decorator(**_REORDERED)
 """As `kernel`, but sums may be reordered, which vector instructions need: processors differ in the rounding."""
 
 vector_inner = numba.njit(**_OPTIONS | _VIEWS | _REORDERED | {"no_cpython_wrapper": True, "forceinline": True})
@@ -48,7 +56,7 @@ takes many views."""
 def read_only(array: np.ndarray) -> np.ndarray:
     """The array, contiguous and not writable: a kernel that only reads it is then compiled once for all callers."""
     view = np.ascontiguousarray(array).view()
-    view.flags.writeable = False
+    view.setflags(write=False)
     return view
 
 

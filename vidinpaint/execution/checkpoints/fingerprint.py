@@ -26,6 +26,7 @@ from vidinpaint.execution.checkpoints.segment_store import sha256_of
 from vidinpaint.execution.storage.places import files_in
 from vidinpaint.weights.catalogue import weights_named
 
+_CODE = (".py", ".safetensors", ".onnx")
 _LIBRARIES = ("numpy", "numba", "opencv-contrib-python-headless", "av", "torch", "diffusers", "transformers")
 
 
@@ -54,7 +55,8 @@ def array_content(array: np.ndarray) -> str:
 def stages_of(graph: Graph, phases: Iterable[Phase]) -> list[Any]:
     """What results depend on in the stages of some phases: settings, and the files that they name."""
     names = [name for phase in phases for name in graph.names(phase)]
-    settings = {name: graph.settings()[graph.stage_name(name)] for name in names}
+    tables = graph.settings()
+    settings = {name: tables[graph.stage_name(name)] for name in names}
     kinds = {name: f"{type(graph[name]).__module__}.{type(graph[name]).__qualname__}" for name in names}
     texts = sorted({text for name in names for text in _texts(settings[name])})
     weights = [*named_files(texts), *weights_named(texts)]
@@ -81,7 +83,9 @@ def named_files(texts: Iterable[str], with_folders: bool = False) -> list[Path]:
 def program() -> dict[str, str]:
     """Hashes of the program's code and weights and of plugins, and the versions of libraries that affect pixels."""
     package = Path(__file__).parents[2]
-    files = sorted(file for kind in ("*.py", "*.safetensors", "*.onnx") for file in package.rglob(kind))
+    files = sorted(
+        Path(folder, name) for folder, _, names in os.walk(package) for name in names if name.endswith(_CODE)
+    )
     code = [(str(file.relative_to(package)), zlib.crc32(file.read_bytes())) for file in files]  # SHA-256: half a second
     plugins = {name: sha256_of(file) for name, file in plugin_files().items()}
     return {"vidinpaint": fingerprint(code), **plugins, **{library: version(library) for library in _LIBRARIES}}

@@ -16,7 +16,8 @@ from vidinpaint.core.window import Window
 from vidinpaint.execution.runners.window_run import WindowRun
 
 POLL_INTERVAL = 0.1  # seconds between checks whether another phase has failed
-HUGE = 30_000_000  # pixels of the crops of a window: reading takes a few per cent of the time that computing does
+HUGE_CROPS, HUGE_FRAMES = 30_000_000, 100_000_000
+"""Pixels of a window beside which the next one is not read: that takes a few per cent of the time of computing it."""
 
 
 class _Stopped(Exception):
@@ -39,7 +40,10 @@ def run_threads(run: WindowRun) -> None:
 
     def is_busy(last: Window) -> bool:
         """A second window that waits would only take memory; so would one beside a window that takes very much."""
-        return bool(to_compute.unfinished_tasks) if last.crop_pixels > HUGE else to_compute.full()
+        info = run.values["reader"].info
+        pixels = info.width * info.height * (last.read_stop - last.read_start)
+        is_huge = last.crop_pixels > HUGE_CROPS or pixels > HUGE_FRAMES
+        return bool(to_compute.unfinished_tasks) if is_huge else to_compute.full()
 
     def write() -> None:
         for _ in windows:

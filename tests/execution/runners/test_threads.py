@@ -1,0 +1,29 @@
+"""The next window is read while one is computed, unless their frames take much memory."""
+
+from threading import Event
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+
+from vidinpaint.core.window import Box, Window
+from vidinpaint.execution.runners.threads import run_threads
+
+
+@pytest.mark.parametrize(("width", "height", "ahead"), [(854, 480, True), (1280, 720, False)])
+def test_only_small_frames_are_read_ahead(width: int, height: int, ahead: bool) -> None:
+    read, was_read, written = [Event(), Event()], [], []
+
+    def compute(index: int, pass_on: Any) -> None:
+        was_read.append(read[1].wait(60 if ahead else 0.2))
+        pass_on(index)
+
+    run: Any = SimpleNamespace(
+        windows=[Window(index, 0, 0, 120, 0, 136, (Box(0, 0, 99, 99),)) for index in range(2)],
+        values={"reader": SimpleNamespace(info=SimpleNamespace(width=width, height=height))},
+        read=lambda window: read[window.index].set() or window.index,
+        compute=compute,
+        write=written.append,
+    )
+    run_threads(run)
+    assert (was_read, written) == ([ahead, True], [0, 1])

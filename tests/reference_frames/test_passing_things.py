@@ -42,7 +42,7 @@ def test_reference_frames_show_what_is_behind_both(passes_by: bool) -> None:
     def around(image: np.ndarray, mask: np.ndarray) -> np.ndarray:
         return np.where(mask[..., None], image[~mask].mean(0), image).astype(np.float32)
 
-    references = ReferenceSet(lambda: shot(passes_by), around)
+    references = ReferenceSet(lambda _: shot(passes_by), around)
     shown = references.frames[0].frame.pixels[48:85, 65:80].astype(np.float32)
     truth = WORLD[48:85, 65:80]
     assert (np.abs(shown - truth).mean() < 0.01) != passes_by  # seen in one case, synthesised in the other

@@ -83,7 +83,7 @@ def test_features_under_the_mask_are_ignored() -> None:
 def test_reference_frames_complete_each_other() -> None:
     poses = [camera(120, 80), camera(200, 90), camera(60, 70)]
     frames = [ShotFrame.of(20 * k, seen_from(pose, k), mask(100, 60, 60, 70)) for k, pose in enumerate(poses)]
-    references = ReferenceSet(lambda: frames, lambda image, mask: np.where(mask[..., None], np.float32(0), image))
+    references = ReferenceSet(lambda _: frames, lambda image, mask: np.where(mask[..., None], np.float32(0), image))
     for k, completed in enumerate(references.frames):
         hidden = frames[k].mask
         assert (completed.provenance[hidden] == Source.PROPAGATED).all()
@@ -100,7 +100,7 @@ def test_what_no_reference_frame_shows_is_synthesised_once() -> None:
         return np.where(mask[..., None], np.float32(0.5 + 0.1 * len(calls)), image)
 
     frames = [ShotFrame.of(20 * k, seen_from(camera(120, 80), k), mask(100, 60, 40, 30)) for k in range(4)]
-    references = ReferenceSet(lambda: frames, synthesise)
+    references = ReferenceSet(lambda _: frames, synthesise)
     assert len(calls) == 0
     assert all(
         (completed.provenance[mask(100, 60, 40, 30)] == Source.SYNTHESISED).all() for completed in references.frames

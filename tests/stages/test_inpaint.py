@@ -50,7 +50,7 @@ def inpainted(
     flow = np.zeros((T - 1, H, W, 2), np.float32)
     static = FlowPair(flow, flow, flow[..., 0], flow[..., 0], np.ones(T - 1, bool))
     references = ReferenceSet(
-        lambda: shot_frames, image_synthesis("telea", {}, 1.0), any(one.is_plate for one in shot_frames)
+        lambda _: shot_frames, image_synthesis("telea", {}, 1.0), any(one.is_plate for one in shot_frames)
     )
     mismatch = np.where(MASK, np.float32(np.inf), np.float32(np.nan)) if thin else None
     canvas = Canvas(

@@ -41,7 +41,8 @@ class Filling(NamedTuple):
     provenance: np.ndarray
 
 
-Steps = Callable[[str, Callable[[int], Filling], Sequence[int]], list[Filling]]
+Arrays = Sequence[np.ndarray]
+Steps = Callable[[str, Callable[[int], Arrays], Sequence[int]], list[Arrays]]
 """steps(name, compute, numbers): what compute(number) returns for each; name and number identify it within a shot."""
 
 
@@ -79,19 +80,21 @@ class ReferenceFrame:
 class ReferenceSet:
     """The reference frames of one shot; nothing is read or completed before a window needs them.
 
-    read        returns the frames to complete
+    read        returns the frames to complete, given the `reading_steps`
     synthesise  (image float32 (h, w, 3), mask bool (h, w)) -> image, all of it known
     has_plates  whether clean plates may be among the frames. Default: False
 
-    Its `steps` carry out the costly work; workers that share a shot replace them.
+    Its `steps` carry out the costly work, and its `reading_steps` that of `read`, one after the other; workers that
+    share a shot replace both.
     """
 
     def __init__(
-        self, read: Callable[[], Sequence[ShotFrame]], synthesise: InpaintImage, has_plates: bool = False
+        self, read: Callable[[Steps], Sequence[ShotFrame]], synthesise: InpaintImage, has_plates: bool = False
     ) -> None:
         self._read = read
         self.synthesise, self._has_plates = synthesise, has_plates
         self.steps: Steps = lambda name, compute, numbers: in_threads(compute, numbers)
+        self.reading_steps: Steps = lambda name, compute, numbers: list(map(compute, numbers))
         self._alignments = _Alignments()
         self._undisturbed: dict[int, float] = {}
 
@@ -111,12 +114,14 @@ class ReferenceSet:
         """The clean plates alone, for a window that has followed the whole shot itself; None if there are none."""
         if not self._has_plates:
             return None
-        return ReferenceSet(lambda: [frame for frame in self._read() if frame.is_plate], self.synthesise)
+        return ReferenceSet(lambda steps: [frame for frame in self._read(steps) if frame.is_plate], self.synthesise)
 
     @cached_property
     def frames(self) -> tuple[ReferenceFrame, ...]:
         """All reference frames, completed."""
-        references = list(map(ReferenceFrame.of, self._judged([one for one in self._read() if not one.mask.all()])))
+        frames = [one for one in self._read(self.reading_steps) if not one.mask.all()]
+        references = list(map(ReferenceFrame.of, self._judged(frames)))
+        del frames  # large, and replaced one by one
         self._complete_all("seen", references, references)
         self._close_gaps(references)
         references = [replace(reference, frame=_half_precision(reference.frame)) for reference in references]
@@ -131,7 +136,7 @@ class ReferenceSet:
 
         numbers = [number for number, one in enumerate(references) if one.frame.mask.any()]
         for number, filling in zip(numbers, self.steps(name, shown, numbers)):
-            references[number] = references[number].filled(filling)
+            references[number] = references[number].filled(Filling(*filling))
 
     def _close_gaps(self, references: list[ReferenceFrame]) -> None:
         """What none of them shows is synthesised in one of them, and carried to the others; until nothing is left."""
@@ -142,7 +147,7 @@ class ReferenceSet:
                 break
             largest = int(np.argmax(undisturbed * unknown))
             (filling,) = self.steps("synthesised", partial(self._synthesised, references), [largest])
-            references[largest] = references[largest].filled(filling)
+            references[largest] = references[largest].filled(Filling(*filling))
             self._complete_all(f"from{largest}", references, (references[largest],))
 
     def _judged(self, frames: Sequence[ShotFrame]) -> list[ShotFrame]:

@@ -1,7 +1,9 @@
 """CompleteReferenceFrames: completes a few frames of every shot together, before its windows."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
+from functools import partial
+from itertools import chain
 from typing import ClassVar
 
 import numpy as np
@@ -21,7 +23,7 @@ from vidinpaint.reference_frames.alignment import ShotFrame
 from vidinpaint.reference_frames.clean_plates import noise_of, parse_plates, plate_frame, plates_of_shot
 from vidinpaint.reference_frames.frame_selection import select_frames
 from vidinpaint.reference_frames.passing_things import passing_in
-from vidinpaint.reference_frames.reference_set import ReferenceSet
+from vidinpaint.reference_frames.reference_set import Arrays, ReferenceSet, Steps
 from vidinpaint.stages.shadow_search import ShadowSearch
 from vidinpaint.stages.uses_inpainters import (
     UsesInpainters,
@@ -78,18 +80,17 @@ class CompleteReferenceFrames(UsesInpainters):
     ) -> ReferenceSet:
         start, stop = plan.shots[shot]
 
-        def read() -> Sequence[ShotFrame]:
+        def read(steps: Steps) -> Sequence[ShotFrame]:
             boxes = [masks.boxes(index) for index in range(start, stop)]
             selected = [start + offset for offset in select_frames(boxes, min(self.count, _max_frames(reader)))]
-            around, clips, passing = AROUND if mask_fit.follows else 0, [], []
             with reader.reopen() as own_reader:
-                for index in selected:
-                    span = max(start, index - around), min(index + around + 1, stop)
-                    clip = own_reader.read(plan.pts, *span)
-                    passing.append(_passing(clip, masks.read(*span), index))
-                    clips.append(_single(clip, index))
+                clips = [own_reader.read(plan.pts, index, index + 1) for index in selected]
+                passing: list[np.ndarray | None] = [None] * len(selected)
+                if mask_fit.follows:
+                    found = steps("passing", partial(_passing, own_reader, masks, plan, shot), selected)
+                    passing = [one for (one,) in found]
             if search and search.is_on and stop - start > 1:
-                hidden = _with_shadows(search, reader, masks, plan, shot, selected)
+                hidden = _with_shadows(search, reader, masks, plan, shot, selected, steps)
             else:
                 hidden = np.concatenate([masks.read(index, index + 1) for index in selected])
             if search:
@@ -130,17 +131,23 @@ class CompleteWithoutShadows(CompleteReferenceFrames):
 
 
 def _with_shadows(
-    search: ShadowSearch, reader: Reader, masks: Masks, plan: Plan, shot: int, selected: Sequence[int]
+    search: ShadowSearch, reader: Reader, masks: Masks, plan: Plan, shot: int, selected: Sequence[int], steps: Steps
 ) -> np.ndarray:
     """bool (n, H, W): the masks of some frames of a shot; frames that are close together share one search."""
     start, stop = plan.shots[shot]
     found = {index: masks.read(index, index + 1) for index in selected}
-    left = sorted(index for index in selected if found[index].any())
-    while left:
-        group = [index for index in left if index < left[0] + TOGETHER]
-        del left[: len(group)]
+    groups: list[list[int]] = []
+    for index in sorted(index for index in selected if found[index].any()):
+        if not groups or index >= groups[-1][0] + TOGETHER:
+            groups.append([])
+        groups[-1].append(index)
+
+    def hidden_in(number: int) -> Arrays:
+        group = groups[number]
         shadows = search(pieces(reader, masks, plan, max(start, group[0] - SEEN), min(stop, group[-1] + SEEN + 1)))
-        found |= {index: shadows.beside(index, found[index]).hidden for index in group}
+        return [shadows.beside(index, found[index]).hidden for index in group]
+
+    found.update(zip(chain(*groups), chain(*steps("shadows", hidden_in, range(len(groups))))))
     return np.concatenate([found[index] for index in selected])
 
 
@@ -149,21 +156,17 @@ def _max_frames(reader: Reader) -> int:
     return max(MIN_FRAMES, int(MAX_BYTES / (PIXEL_BYTES * reader.info.width * reader.info.height)))
 
 
-def _single(clip: Clip, index: int) -> Clip:
-    """One frame of a clip, copied, so that the others need no memory."""
-    frame = clip.cut(index, index + 1)
-    return replace(frame, planes=tuple(plane.copy() for plane in frame.planes))
-
-
-def _passing(clip: Clip, masks: np.ndarray, index: int) -> np.ndarray | None:
-    """What passes by in a frame of a clip, bool (H, W); None where there is no other frame to tell."""
-    number = index - clip.first
+def _passing(reader: Reader, all_masks: Masks, plan: Plan, shot: int, index: int) -> Arrays:
+    """One array bool (H, W): what passes by in a frame; nothing where there is no other frame to tell."""
+    start, stop = plan.shots[shot]
+    span = max(start, index - AROUND), min(index + AROUND + 1, stop)
+    clip, masks, number = reader.read(plan.pts, *span), all_masks.read(*span), index - span[0]
     chosen = range(number % EVERY, len(clip), EVERY)
     if len(chosen) == 1:
-        return None
+        return [np.zeros_like(masks[0])]
     whole = Box(0, 0, clip.width, clip.height)
     frames = [rgb_from_planes(clip.frame(t), whole, masks[t : t + 1])[0] for t in chosen]
-    return passing_in(np.stack(frames), masks[chosen], number // EVERY)
+    return [passing_in(np.stack(frames), masks[chosen], number // EVERY)]
 
 
 def _shot_frames(clips: Sequence[Clip], mask: np.ndarray, passing: Sequence[np.ndarray | None]) -> list[ShotFrame]:

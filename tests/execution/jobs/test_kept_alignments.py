@@ -19,7 +19,7 @@ def references() -> ReferenceSet:
     mask = np.zeros((200, 280), bool)
     mask[80:120, 100:110] = True
     frames = [ShotFrame.of(20 * k, picture, mask) for k, picture in enumerate(pictures)]
-    return ReferenceSet(lambda: frames, lambda image, mask: np.where(mask[..., None], np.float32(0), image))
+    return ReferenceSet(lambda _: frames, lambda image, mask: np.where(mask[..., None], np.float32(0), image))
 
 
 def test_alignments_are_used_again(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

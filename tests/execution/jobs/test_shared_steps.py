@@ -3,10 +3,12 @@
 from collections.abc import Callable
 from pathlib import Path
 
+import cv2
 import numpy as np
 import pytest
 
 from tests.scenes import pan
+from tests.stages.test_mask_fit import with_shadow
 from vidinpaint.execution.jobs.job import Job
 from vidinpaint.execution.jobs.shared_steps import SharedSteps, share_steps
 from vidinpaint.execution.jobs.worker import Inpainted, Task, Worker
@@ -14,6 +16,7 @@ from vidinpaint.execution.storage.folder import LocalFolder
 from vidinpaint.reference_frames import reference_set
 from vidinpaint.reference_frames.alignment import ShotFrame
 from vidinpaint.reference_frames.reference_set import Filling, ReferenceSet
+from vidinpaint.stages import reference_frames
 
 
 def completed(folder: Path | None, grey: float = 0.3, run: str = "a", shot: int = 0) -> np.ndarray:
@@ -21,7 +24,7 @@ def completed(folder: Path | None, grey: float = 0.3, run: str = "a", shot: int 
     mask = np.zeros((200, 280), bool)
     mask[80:120, 100:150] = True
     frames = [ShotFrame.of(20 * k, picture, mask) for k, picture in enumerate(pan(3, 200, 280, 12.0))]
-    references = ReferenceSet(lambda: frames, lambda image, mask: np.where(mask[..., None], np.float32(grey), image))
+    references = ReferenceSet(lambda _: frames, lambda image, mask: np.where(mask[..., None], np.float32(grey), image))
     if folder:
         share_steps(LocalFolder(str(folder)), run, {"shot": shot, "references": references})
     return np.stack([np.dstack([one.frame.pixels, one.provenance]) for one in references.frames])
@@ -56,7 +59,7 @@ def test_what_another_has_begun_comes_last_and_is_not_waited_for(tmp_path: Path)
             steps("seen", compute, range(3))
         return Filling(*np.full((3, 1), number))
 
-    assert [filling.places[0] for filling in steps("seen", compute, range(3))] == [0, 1, 2]
+    assert [filling[0][0] for filling in steps("seen", compute, range(3))] == [0, 1, 2]
     assert order == [0, 1, 2, 0]
 
 
@@ -67,3 +70,20 @@ def test_the_workers_of_a_job_share_them(tmp_path: Path, monkeypatch: pytest.Mon
     assert list((tmp_path / "work").glob("references.*.npz"))
     monkeypatch.setattr(reference_set, "_complete", lambda *_, **__: pytest.fail("computed again"))
     assert isinstance(Worker()(Task("inpaint", job, 1)), Inpainted)
+
+
+def test_workers_share_what_is_found_around_reference_frames(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    for name, pictures in zip(("frames", "masks"), with_shadow(3)):
+        (tmp_path / name).mkdir()
+        for t, picture in enumerate(pictures):
+            cv2.imwrite(str(tmp_path / name / f"{t:03}.png"), picture if picture.ndim == 3 else picture * np.uint8(255))
+    clip, masks, output, work = (str(tmp_path / name) for name in ("frames", "masks", "out.mp4", "work"))
+    job = Job(clip, (masks,), output, work, settings={"plan": {"length": 4, "context": 1}})
+    found, shot_frames = [], reference_frames._shot_frames
+    monkeypatch.setattr(reference_frames, "_shot_frames", lambda *given: found.append(given[1:]) or shot_frames(*given))
+    assert isinstance(Worker()(Task("inpaint", job, 0)), Inpainted)
+    assert {file.name.split(".")[3] for file in Path(work).glob("references.*")} >= {"passing", "shadows"}
+    for name in ("pieces", "passing_in"):
+        monkeypatch.setattr(reference_frames, name, lambda *_: pytest.fail("computed again"))
+    assert isinstance(Worker()(Task("inpaint", job, 1)), Inpainted)
+    assert np.array_equal(*found)

@@ -11,13 +11,14 @@ from typing import Any
 from vidinpaint.execution.storage.folder import Folder
 from vidinpaint.execution.storage.stored_arrays import load_arrays, store_arrays
 from vidinpaint.numerics.threads import one_opencv_thread
-from vidinpaint.reference_frames.reference_set import Filling, reference_sets
+from vidinpaint.reference_frames.reference_set import Arrays, reference_sets
 
 
 def share_steps(folder: Folder, run: str, shot_values: Mapping[str, Any]) -> None:
     """Have the reference frames among the values of the shot phase use the folder; run: fingerprint of the run."""
     for references in reference_sets(shot_values):
-        references.steps = SharedSteps(folder, f"references.{run[:24]}.{shot_values['shot']:06d}")
+        prefix = f"references.{run[:24]}.{shot_values['shot']:06d}"
+        references.steps = references.reading_steps = SharedSteps(folder, prefix)
 
 
 class SharedSteps:
@@ -26,15 +27,16 @@ class SharedSteps:
     def __init__(self, folder: Folder, prefix: str) -> None:
         self._folder, self._prefix = folder, prefix
 
-    def __call__(self, name: str, compute: Callable[[int], Filling], numbers: Sequence[int]) -> list[Filling]:
+    def __call__(self, name: str, compute: Callable[[int], Arrays], numbers: Sequence[int]) -> list[Arrays]:
         with one_opencv_thread():  # as without sharing: OpenCV's results may depend on its threads
             return self._results(name, compute, numbers)
 
-    def _results(self, name: str, compute: Callable[[int], Filling], numbers: Sequence[int]) -> list[Filling]:
+    def _results(self, name: str, compute: Callable[[int], Arrays], numbers: Sequence[int]) -> list[Arrays]:
         files = {number: f"{self._prefix}.{name}.{number}.npz" for number in numbers}
         own = {number: self._store(file, compute(number)) for number, file in files.items() if self._begin(file)}
         return [
-            own.get(number) or self._load(file) or self._store(file, compute(number)) for number, file in files.items()
+            own.get(number) or load_arrays(self._folder, file) or self._store(file, compute(number))
+            for number, file in files.items()
         ]
 
     def _begin(self, file: str) -> bool:
@@ -44,10 +46,6 @@ class SharedSteps:
             self._folder.put_text("\n", f"{file}.begun")
         return is_new
 
-    def _store(self, file: str, filling: Filling) -> Filling:
-        store_arrays(self._folder, file, filling._asdict())
-        return filling
-
-    def _load(self, file: str) -> Filling | None:
-        arrays = load_arrays(self._folder, file, Filling._fields)
-        return Filling(*arrays) if arrays else None
+    def _store(self, file: str, arrays: Arrays) -> Arrays:
+        store_arrays(self._folder, file, arrays)
+        return arrays

@@ -12,7 +12,9 @@ from typing import Literal
 
 from vidinpaint.core.errors import StageError, VidinpaintError
 from vidinpaint.core.machine_memory import peak_memory
+from vidinpaint.core.presets import load_pipeline
 from vidinpaint.core.report import Report
+from vidinpaint.execution.checkpoints.fingerprint import program
 from vidinpaint.execution.jobs.clip_session import ClipSession
 from vidinpaint.execution.jobs.job import Job
 
@@ -87,6 +89,9 @@ class Worker:
 
     def __init__(self) -> None:
         self._open: OrderedDict[str, ClipSession] = OrderedDict()
+        # what the first task would begin with, while another worker is still planning
+        load_pipeline(Job.pipeline)
+        program()
 
     def __call__(self, task: Task) -> Answer:
         try:

@@ -39,14 +39,14 @@ class StoredLastFrames(LastFrames):
 
     def leave(self, window: Window, frame: LastFrame) -> None:
         """Store it."""
-        store_arrays(self._folder, self._name(window), frame._asdict())
+        store_arrays(self._folder, self._name(window), frame)
 
     def of(self, window: Window, patience: float) -> LastFrame | None:
         """See `LastFrames`."""
         name, deadline = self._name(window), monotonic() + patience
         while self._shared and self._folder.size(name) is None and monotonic() < deadline:
             sleep(POLL_INTERVAL)
-        arrays = load_arrays(self._folder, name, LastFrame._fields)
+        arrays = load_arrays(self._folder, name)
         return LastFrame(*arrays) if arrays else None
 
     def _name(self, window: Window) -> str:

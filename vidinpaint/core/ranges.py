@@ -1,7 +1,11 @@
-"""Ranges of frames, half-open: those that touch as one, and what lies between them."""
+"""Ranges of frames, half-open: those that touch as one, what lies between them, and what overlaps one."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
+from typing import TypeVar
 
+import numpy as np
+
+_Item = TypeVar("_Item")
 Range = tuple[int, int]
 """Frames start:stop."""
 
@@ -21,3 +25,9 @@ def between(ranges: Sequence[Range], length: int) -> tuple[Range, ...]:
     """The frames 0:length that are in none of the ranges, which are in order."""
     edges = [0, *(edge for one in ranges for edge in one), length]
     return tuple((start, stop) for start, stop in zip(edges[::2], edges[1::2]) if start < stop)
+
+
+def by_time(items: Sequence[_Item], frames: Callable[[_Item], Range]) -> Callable[[int, int], list[_Item]]:
+    """during(start, stop): the items, in order, that have a frame in start:stop; fast among the thousands of a film."""
+    starts, stops = np.array([frames(item) for item in items], int).reshape(-1, 2).T
+    return lambda start, stop: [items[index] for index in np.flatnonzero((starts < stop) & (stops > start))]

@@ -10,6 +10,7 @@ from vidinpaint.masks.growing import grown
 from vidinpaint.masks.layers import check_masks
 from vidinpaint.masks.parts import part_boxes
 from vidinpaint.masks.sources.interface import CHUNK, ReadMasks
+from vidinpaint.numerics.morphology import changed
 
 MaskExtent = tuple[tuple[Box, ...], float]
 """Boxes of the connected parts of one frame's mask, and the share of the frame that is masked (0 to 1)."""
@@ -58,8 +59,12 @@ class Interval:
         """The extent of the mask in each frame; the same object for all frames where nothing moves."""
         if not self.moving:
             return [_extent(self.still)] * (self.stop - self.start)
-        chunks = range(self.start, self.stop, CHUNK)
-        return [_extent(mask) for at in chunks for mask in self.read(at, min(at + CHUNK, self.stop))]
+        extents: list[MaskExtent] = []
+        for at in range(self.start, self.stop, CHUNK):
+            masks = self.read(at, min(at + CHUNK, self.stop))
+            for mask, is_new in zip(masks, changed(masks)):
+                extents.append(_extent(mask) if is_new else extents[-1])
+        return extents
 
 
 def _extent(mask: np.ndarray) -> MaskExtent:

@@ -46,3 +46,10 @@ def test_tickers_are_masked_although_no_frame_shows_them_whole() -> None:
         truth = strips[frame][1][..., 0] > 0.02
         assert (masks[frame] & truth).sum() >= 0.95 * truth.sum()
         assert (masks[frame] & ~truth).sum() <= 0.05 * truth.size
+
+
+def test_a_subtitle_that_stays_across_a_cut_does_not_move() -> None:
+    """As a line that moves and never leaves the frame, it would be gathered from every frame of a film."""
+    clip = blend(np.concatenate([background(22, 1), background(18, 1, seed=1)]), LINE, lambda t: float(5 <= t < 35))
+    found = Text().detect(footage(clip, ((0, 22), (22, 40))))  # 20, 21 and 22 are sampled
+    assert [(line.start, line.stop, line.path) for line in found] == [(5, 35, ())]

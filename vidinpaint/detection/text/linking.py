@@ -1,12 +1,9 @@
 """`Linker`: follows lines of text from one sampled frame to the next."""
 
-import numpy as np
-
 from vidinpaint.core.window import Box
-from vidinpaint.detection.text.planes import clearest_plane, core, high_frequencies, plane_of
+from vidinpaint.detection.text.comparisons import Comparisons
 from vidinpaint.detection.text.probability_map import Found
 from vidinpaint.detection.text.samples import Track
-from vidinpaint.numerics.correlation import correlation
 
 ALIKE = 0.45
 """Correlation of high frequencies from which two looks at the same place are the same text. Measured on imposed
@@ -21,61 +18,58 @@ GAP = 1.5  # heights of a line, up to which two boxes beside one another are of 
 class Linker:
     """Takes the lines that were found in sampled frames, in order, and joins them to tracks."""
 
-    def __init__(self) -> None:
+    def __init__(self, comparisons: Comparisons) -> None:
         self.tracks: list[Track] = []
-        self._active: list[tuple[Track, np.ndarray]] = []  # with the high frequencies of the line when last seen
+        self._comparisons = comparisons
+        self._active: list[Track] = []
         self._previous = -1
-        self._picture = np.empty((0, 0, 3), np.uint8)
 
-    def add(self, frame: int, picture: np.ndarray, found: list[Found]) -> None:
-        """picture: the frame, uint8 (H, W, 3) RGB."""
+    def add(self, frame: int, found: list[Found]) -> None:
+        """The lines of the next sampled frame."""
         active, taken = [], []
         found = rows(found)
-        for track, before in self._active:
+        for track in self._active:
             box = track.box
             matching = [line for line in found if share(line.box, box) >= SHARED and not _covers(line.box, box)]
-            same = correlation(_look(picture, box, track.plane), before) >= ALIKE
-            if same and all(self._was_there(picture, line.box, track) for line in matching):
+            if self._stays(track, frame, matching):
                 track.last = frame
                 for line in matching:
                     if line.box.height < TALLER * box.height:
                         track.box = track.box.union(line.box)
                 track.found += (frame,) if matching else ()
                 track.confidence = max([track.confidence, *(line.score for line in matching)])
-                active.append((track, _look(picture, track.box, track.plane)))
+                active.append(track)
                 taken += [id(line) for line in matching]
             else:
                 track.before = frame
         for line in found:
             if id(line) not in taken:
-                plane = clearest_plane(picture, line.box)
-                track = Track(line.box, frame, frame, line.score, self._previous, -1, (frame,), plane)
-                self.tracks.append(track)
-                active.append((track, _look(picture, line.box, plane)))
-        self._active, self._previous, self._picture = active, frame, picture
+                plane = self._comparisons.plane(frame, line.box)
+                active.append(Track(line.box, frame, frame, line.score, self._previous, -1, (frame,), plane))
+                self.tracks.append(active[-1])
+        self._active, self._previous = active, frame
 
-    def _was_there(self, picture: np.ndarray, line: Box, track: Track) -> bool:
-        """Whether a line that is much longer than a track was there before, too: short words may look like parts."""
-        looks = (_look(image, line, track.plane) for image in (self._picture, picture))
-        return line.width < LONGER * track.box.width or correlation(*looks) >= ALIKE
+    def _stays(self, track: Track, frame: int, matching: list[Found]) -> bool:
+        """Whether it looks as before, and so do much longer lines at its place: short words may look like parts."""
+        boxes = [track.box, *(line.box for line in matching if line.box.width >= LONGER * track.box.width)]
+        return all(self._comparisons.likeness(self._previous, frame, box, track.plane) >= ALIKE for box in boxes)
 
     def finish(self, frames: int) -> list[Track]:
         """All tracks, in the order in which they appear; frames: how many the clip has."""
-        for track, _ in self._active:
+        for track in self._active:
             track.before = frames
         kept: list[Track] = []
+        shown: list[Track] = []
         for track in self.tracks:
-            same = next((other for other in kept if _same(other, track)), None)
+            shown = [other for other in shown if other.last >= track.first]
+            same = next((other for other in shown if _same(other, track)), None)
             if same is None:
                 kept.append(track)
+                shown.append(track)
             else:
                 same.box = same.box.union(track.box)
                 same.found = tuple(sorted({*same.found, *track.found}))
         return kept
-
-
-def _look(picture: np.ndarray, box: Box, plane: int) -> np.ndarray:
-    return high_frequencies(plane_of(picture, plane, box), box.height)[core(box).within(box).slices]
 
 
 def _same(first: Track, second: Track) -> bool:

@@ -7,6 +7,7 @@ from itertools import pairwise
 import cv2
 import numpy as np
 
+from vidinpaint.core.ranges import Range, by_time
 from vidinpaint.core.window import Box
 from vidinpaint.detection.text.linking import TALLER, rows, share
 from vidinpaint.detection.text.planes import high_frequencies
@@ -57,6 +58,10 @@ class Chain:
         x, y = time @ (corners - corners.mean(0)) / max(float(time @ time), 1e-6)
         return float(x), float(y)
 
+    def frames(self) -> Range:
+        """From the first sampled frame that shows it to the last one."""
+        return self.places[0][0], self.places[-1][0] + 1
+
     def box_at(self, frame: int) -> tuple[int, int]:
         """Upper left corner (x, y) in any frame, by even motion."""
         frames, corners = zip(*((at, (box.x, box.y)) for at, box in self.places))
@@ -78,6 +83,8 @@ class Chain:
         if len(self.places) < PLACES:
             return False
         x, y = self.velocity
+        if max(abs(x), abs(y)) * (self.places[-1][0] - self.places[0][0]) < LEAST:
+            return False  # around a cut, sampled frames follow one another, and a line that stays is followed, too
         even = all(
             max(abs(self.box_at(at)[0] - box.x), abs(self.box_at(at)[1] - box.y)) <= EVEN for at, box in self.places
         )
@@ -134,14 +141,15 @@ def overlays(chains: list[Chain], still: list[Track]) -> list[Chain]:
 
     still  the lines that stay at their place
     """
-    sure = [chain for chain in chains if chain.is_overlay]
-    lasting = [track for track in still if track.last > track.first]
-    for chain in chains:
-        beside = next((other for other in sure if chain not in sure and _moves_with(chain, other)), None)
-        if beside and (len(chain.places) > 1 or not any(passes(chain, track) for track in lasting)):
-            chain.shared = beside.velocity
-            sure.append(chain)
-    return sure
+    sure = {chain: number for number, chain in enumerate(chain for chain in chains if chain.is_overlay)}
+    moving = by_time(chains, Chain.frames)
+    lasting = by_time([track for track in still if track.last > track.first], Track.frames)
+    for chain in [chain for chain in chains if chain not in sure]:
+        beside = [other for other in moving(*chain.frames()) if other in sure and _moves_with(chain, other)]
+        if beside and (len(chain.places) > 1 or not any(passes(chain, track) for track in lasting(*chain.frames()))):
+            chain.shared = min(beside, key=sure.__getitem__).velocity
+            sure[chain] = len(sure)
+    return list(sure)
 
 
 def passes(chain: Chain, track: Track) -> bool:

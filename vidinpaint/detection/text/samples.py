@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from fractions import Fraction
 
+from vidinpaint.core.ranges import Range
 from vidinpaint.core.window import Box
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.text.planes import LUMA
@@ -32,6 +33,10 @@ class Track:
     before: int
     found: tuple[int, ...]
     plane: int = LUMA
+
+    def frames(self) -> Range:
+        """From the first sampled frame that shows it to the last one."""
+        return self.first, self.last + 1
 
     def beside(self, start: int, stop: int) -> list["Track"]:
         """What else was found, if only the frames start:stop show one line: another one before it, and one behind it.

@@ -4,19 +4,21 @@ from collections.abc import Callable, Iterator
 
 import numpy as np
 
+from vidinpaint.core.ranges import by_time
 from vidinpaint.core.window import Box
 from vidinpaint.detection.area import Area
 from vidinpaint.detection.detection import Detection, trimmed
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.text.activity import Activity
-from vidinpaint.detection.text.captions import closely, hiding_words, overlooked, takes_turns
+from vidinpaint.detection.text.captions import TURN, closely, hiding_words, overlooked, takes_turns
+from vidinpaint.detection.text.comparisons import Comparisons
 from vidinpaint.detection.text.glyph_network import GlyphNetwork
 from vidinpaint.detection.text.glyphs import glyphs_of
 from vidinpaint.detection.text.linking import Linker, share
 from vidinpaint.detection.text.looks import Look, looks_at
-from vidinpaint.detection.text.moving import MovingLinker, overlays, passes
+from vidinpaint.detection.text.moving import Chain, MovingLinker, overlays, passes
 from vidinpaint.detection.text.moving_lines import moving_lines
-from vidinpaint.detection.text.overlay import in_time, is_on_page, is_overlay, is_with
+from vidinpaint.detection.text.overlay import FADING, in_time, is_on_page, is_overlay, is_with
 from vidinpaint.detection.text.planes import in_plane
 from vidinpaint.detection.text.probability_map import FindLines, Found
 from vidinpaint.detection.text.samples import Track, sampled
@@ -37,72 +39,70 @@ def find_text(footage: Footage, find: FindLines, only: Area, without: Area, scen
     without  the area in which they do not
     scene    whether text of the scene counts as well
     """
-    lines: dict[int, list[Found]] = {}
-
-    def lines_in(frame: int, picture: np.ndarray) -> list[Found]:
-        if frame not in lines:
-            found = find(picture)
-            lines[frame] = [line for line in found if _counts(line.box, footage, only, without)]
-        return lines[frame]
-
-    def tracks_in(frames: list[int]) -> list[Track]:
-        linker = Linker()
-        _follow(footage, frames, lines_in, linker)
-        return linker.finish(len(footage))
-
-    frames, linker, moving = sampled(footage), Linker(), MovingLinker()
-    _follow(footage, frames, lines_in, linker, moving)
-    still = linker.finish(len(footage))
-    if hidden := hiding_words(still):
-        frames = sorted({*frames, *hidden})
-        still = tracks_in(frames)
-    looked: set[int] = set()
-    for _ in range(ROUNDS):
-        places = {frame: word for frame, word in overlooked(still) if frame in lines and frame not in looked}
-        for frame, word in places.items():
-            words = closely(find, footage.rgb(frame, frame + 1)[0], word)
-            lines[frame] = lines[frame] + [line for line in words if _counts(line.box, footage, only, without)]
-        if not places:
-            break
-        looked |= places.keys()
-        still = tracks_in(frames)
-    chains = overlays(moving.chains, still)
-    still = [track for track in still if not any(passes(chain, track) for chain in chains)]
+    still, chains = _follow(footage, find, lambda line: _counts(line.box, footage, only, without))
+    moving = by_time(chains, Chain.frames)
+    still = [track for track in still if not any(passes(chain, track) for chain in moving(*track.frames()))]
+    during = by_time(still, Track.frames)
     activity, network = Activity(footage, still), GlyphNetwork()
     found, unsure = [], []
     for seen, start, stop, visibility in _lines(footage, still, find, activity):
-        others = [
-            track.box
-            for track in still
-            if track.first < stop and start <= track.last and share(track.box, seen.track.box) < SAME
-        ]
+        others = [track.box for track in during(start, stop) if share(track.box, seen.track.box) < SAME]
         shade = shade_of(seen, visibility, start, stop, others, footage.shots)
         look = seen.near(None if shade is None else shade.box)
         glyphs = glyphs_of(look, visibility, start, stop, others, network, shade)
         if glyphs is None:
             continue
         line = Detection("text", start, stop, *trimmed(look.box, glyphs.mask), look.track.confidence)
-        page = is_on_page(look.track, (start, stop), still, footage)
+        page = is_on_page(look.track, (start, stop), during(*look.track.frames()), footage)
         if scene or is_overlay(look, glyphs, (start, stop), visibility, activity.values, footage, page):
             found.append(line)
         elif (start, stop) not in footage.shots:
             unsure.append(line)
-    found += [line for line in unsure if any(is_with(line, other) or takes_turns(line, other) for other in found)]
-    found = [in_time(line, found) for line in found]
+    near = _near(found)
+    found += [line for line in unsure if any(is_with(line, other) or takes_turns(line, other) for other in near(line))]
+    near = _near(found)
+    found = [in_time(line, near(line)) for line in found]
     return sorted([*found, *moving_lines(footage, chains, network)], key=lambda line: (line.start, line.box))
 
 
-def _follow(
-    footage: Footage,
-    frames: list[int],
-    lines_in: Callable[[int, np.ndarray], list[Found]],
-    *linkers: Linker | MovingLinker,
-) -> None:
-    pictures = ((frame, footage.rgb(frame, frame + 1)[0]) for frame in frames)
-    for frame, picture in made_ahead(pictures, 2):
-        found = lines_in(frame, picture)
-        for linker in linkers:
-            linker.add(frame, picture, found)
+def _follow(footage: Footage, find: FindLines, counts: Callable[[Found], bool]) -> tuple[list[Track], list[Chain]]:
+    """The lines that stay at their place, and those that move over the footage."""
+    at_hand: dict[int, np.ndarray] = {}
+
+    def read(frame: int) -> np.ndarray:
+        return at_hand[frame] if frame in at_hand else footage.rgb(frame, frame + 1)[0]
+
+    def linked() -> list[Track]:
+        linker = Linker(comparisons)
+        for frame in sorted(lines):
+            linker.add(frame, lines[frame])
+        return linker.finish(len(footage))
+
+    lines: dict[int, list[Found]] = {}
+    frames, comparisons = sampled(footage), Comparisons(read)
+    linker, moving = Linker(comparisons), MovingLinker()
+    for picture, previous, frame in zip(made_ahead(map(read, frames), 2), [-1, *frames], frames):
+        at_hand = {previous: at_hand.get(previous, picture), frame: picture}  # the reader is busy with later ones
+        lines[frame] = list(filter(counts, find(picture)))
+        linker.add(frame, lines[frame])
+        moving.add(frame, picture, lines[frame])
+        footage.progress(frame - previous)
+    for frame in sorted(hiding_words(linker.finish(len(footage)))):
+        lines[frame] = list(filter(counts, find(read(frame))))
+    looked: set[int] = set()
+    for _ in range(ROUNDS):
+        places = {frame: word for frame, word in overlooked(linked()) if frame in lines and frame not in looked}
+        for frame in sorted(places):
+            lines[frame] += filter(counts, closely(find, read(frame), places[frame]))
+        looked |= places.keys()
+    still = linked()
+    return still, overlays(moving.chains, still)
+
+
+def _near(lines: list[Detection]) -> Callable[[Detection], list[Detection]]:
+    """near(line): those of the lines that are shown with it, or just before or after it."""
+    during, reach = by_time(lines, lambda line: (line.start, line.stop)), max(TURN, FADING) + 1
+    return lambda line: during(line.start - reach, line.stop + reach)
 
 
 def _lines(

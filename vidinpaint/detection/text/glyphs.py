@@ -74,6 +74,7 @@ def glyphs_of(
     as_mark = usable * network.as_mark(statistics.frames, inside, height)
     agreed = _likely(own_opinion ** (1 - AS_MARK) * as_mark**AS_MARK)
     text, growth = _likely(own_opinion) & dilate(agreed, 1, "square"), GROWTH  # a narrower edge left specks
+    text |= dilate(text, OUTLINE) & ~dilate(as_mark < SURE, 1, "square")  # a gap in the outline, as at the tail of a j
     shaded = np.zeros(shape, bool) if shade is None else _covered(shape, look.box, [shade.box], 0)
     if shade is not None and _is_box(shade, shaded & usable, strokes, own_opinion, as_mark):
         text = strokes | shaded

@@ -80,11 +80,10 @@ class Chain:
     @property
     def is_overlay(self) -> bool:
         """Whether it moves evenly along one axis, and not with the scene."""
-        if len(self.places) < PLACES:
+        steps = (max(abs(one.x - other.x), abs(one.y - other.y)) for (_, one), (_, other) in pairwise(self.places))
+        if sum(step >= LEAST for step in steps) + 1 < PLACES:  # the two frames at a cut may show it at one place
             return False
         x, y = self.velocity
-        if max(abs(x), abs(y)) * (self.places[-1][0] - self.places[0][0]) < LEAST:
-            return False  # around a cut, sampled frames follow one another, and a line that stays is followed, too
         even = all(
             max(abs(self.box_at(at)[0] - box.x), abs(self.box_at(at)[1] - box.y)) <= EVEN for at, box in self.places
         )

@@ -30,4 +30,4 @@ def between(ranges: Sequence[Range], length: int) -> tuple[Range, ...]:
 def by_time(items: Sequence[_Item], frames: Callable[[_Item], Range]) -> Callable[[int, int], list[_Item]]:
     """during(start, stop): the items, in order, that have a frame in start:stop; fast among the thousands of a film."""
     starts, stops = np.array([frames(item) for item in items], int).reshape(-1, 2).T
-    return lambda start, stop: [items[index] for index in np.flatnonzero((starts < stop) & (stops > start))]
+    return lambda start, stop: [items[index] for index in np.flatnonzero((starts < stop) & (stops > start)).tolist()]

@@ -77,9 +77,6 @@ STEPS: dict[str, dict[str, Step]] = {
     },
     "logo": {
         "camera compensation": Step(function="vidinpaint.flow.estimate.compensate_camera"),
-        "weighing thin parts against what is beside them": Step(
-            function="vidinpaint.stages.thin_parts.weigh_thin_parts", instead=lambda _, masks, __: np.zeros_like(masks)
-        ),
         "grain": Step(("finish.grain=0",)),
     },
     "box": {

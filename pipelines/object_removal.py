@@ -24,7 +24,6 @@ from vidinpaint.stages.replaced_surroundings import MeetSurroundings
 from vidinpaint.stages.resting import FindMoving, PropagateAtRest
 from vidinpaint.stages.scan import Scan
 from vidinpaint.stages.shadows import ChooseShadows, FindShadows, IncludeShadows, LiftShadow, MatchExposureOnce
-from vidinpaint.stages.thin_parts import WeighThinParts
 from vidinpaint.stages.things_behind import ShowThingsBehind
 
 graph = Graph(
@@ -52,7 +51,6 @@ graph = Graph(
     flow=EstimateFlowInLayers(),
     propagated=Propagate(),
     completed=Inpaint(),
-    background=WeighThinParts(),
     steady=ReduceFlicker(),
     seamless=MeetSurroundings(),
     whole=ShowThingsBehind(),

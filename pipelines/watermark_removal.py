@@ -17,7 +17,6 @@ from vidinpaint.stages.reference_frames import CompleteReferenceFrames
 from vidinpaint.stages.resting import FindMoving, PropagateAtRest
 from vidinpaint.stages.scan import Scan
 from vidinpaint.stages.sequences import JOIN_AND_WRITE
-from vidinpaint.stages.thin_parts import WeighThinParts
 from vidinpaint.stages.unblend import CropUnblended, CropUnknown, FuseUnblended, Unblend
 
 graph = Graph(
@@ -41,7 +40,6 @@ graph = Graph(
     flow=EstimateFlow(passes=1),  # un-blending already stands in where the flow is doubtful
     propagated=Propagate(),
     completed=Inpaint(),
-    synthesised=WeighThinParts(),
     whole=FuseUnblended(),
     inpainted=RestoreExposure(),
     finished=Finish(),

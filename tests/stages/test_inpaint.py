@@ -52,11 +52,10 @@ def inpainted(
     references = ReferenceSet(
         lambda _: shot_frames, image_synthesis("telea", {}, 1.0), any(one.is_plate for one in shot_frames)
     )
-    mismatch = np.where(MASK, np.float32(np.inf), np.float32(np.nan)) if thin else None
     canvas = Canvas(
         np.repeat(pixels[None], T, 0),
         np.repeat(source[None], T, 0),
-        None if mismatch is None else np.repeat(mismatch[None], T, 0),
+        np.repeat(MASK[None], T, 0) if thin else None,
     )
     window = Window(0, 0, 0, T, 0, T, (Box(0, 0, W, H),))
     others = (Window(1, 0, T, T + more, 0, T + more, window.crops),) if more else ()

@@ -22,9 +22,7 @@ class Canvas:
 
     pixels    float32 (T, H, W, 3) RGB in [0, 1]
     source    uint8 (T, H, W), values of `Source`
-    mismatch  float32 (T, H, W), for thin parts of the masks: how far the surroundings of propagated pixels differ from
-              those of their sources, as a mean squared difference; infinite where that is not known, NaN elsewhere.
-              Default: None, not measured
+    thin      bool (T, H, W): the parts of the masks that are as thin as letters and wires. Default: None, no such parts
     doubted   bool (T, H, W): pixels that may show what passes by, and tell nothing about the background beside them.
               Default: None, no such pixels
     strain    uint8 (T, H, W): how much the flow has deformed what was propagated, in per cent. Default: None, not known
@@ -34,7 +32,7 @@ class Canvas:
 
     pixels: np.ndarray
     source: np.ndarray
-    mismatch: np.ndarray | None = None
+    thin: np.ndarray | None = None
     doubted: np.ndarray | None = None
     strain: np.ndarray | None = None
     luma: np.ndarray | None = None

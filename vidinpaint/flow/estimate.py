@@ -132,15 +132,6 @@ def _with_inertia(around: FlowAround, masks: np.ndarray, follows: bool) -> FlowP
     return _flow_pair(*around)
 
 
-def continued_flow(method: FlowMethod, frames: np.ndarray, masks: np.ndarray) -> FlowPair:
-    """Flow as a method that `completes` continues it under the masks; see `first_flow`.
-
-    Across the strokes of letters it is better than any plane or trajectory: .8 dB in the mean of 17 cases, up to 4 dB
-    where things bend.
-    """
-    return _flow_pair(*flow_around(method, frames, masks))
-
-
 def _without_choice(flow: FlowPair) -> FirstFlow:
     return FirstFlow(flow, flow)
 

@@ -11,7 +11,6 @@ from vidinpaint.propagation.agreement import local_difference
 from vidinpaint.propagation.full_size_luma import propagate_luma
 from vidinpaint.propagation.fuse import candidate_weights, fuse, has_any
 from vidinpaint.propagation.lasting_sources import prefer_lasting
-from vidinpaint.propagation.mismatch import measure_mismatch
 from vidinpaint.propagation.seams import close_seams
 from vidinpaint.propagation.strained_traces import drop_strained
 from vidinpaint.propagation.trace import find_candidates
@@ -27,21 +26,20 @@ def propagate(
     unknown: np.ndarray,
     flow: FlowPair,
     frames: slice = ALL,
-    mismatch: np.ndarray | None = None,
     luma: np.ndarray | None = None,
 ) -> np.ndarray:
     """Propagate, in place, what any frame shows: first along consistent flow, then the rest along inconsistent flow.
 
     pixels float32 (T, H, W, 3), unknown bool (T, H, W): set to False where a pixel was found. Pixels found in the
     strict round are known to the lenient one. frames: those to complete; the others are only sources.
-    mismatch: see `measure_mismatch`; default: not measured. luma: see `full_size_luma.py`; default: there is none.
+    luma: see `full_size_luma.py`; default: there is none.
     The second round is left out where it would find next to nothing, as before a camera at rest; see `FEW`.
     Returns the strain, see `drop_strained`.
     """
     strain, wanted = np.zeros(unknown.shape, np.uint8), np.count_nonzero(unknown[frames])
-    propagate_once(pixels, unknown, flow, STRICT, frames, strain, mismatch, luma=luma)
+    propagate_once(pixels, unknown, flow, STRICT, frames, strain, luma=luma)
     if np.count_nonzero(unknown[frames]) < (1 - FEW) * wanted or _is_inconsistent(flow, unknown):
-        propagate_once(pixels, unknown, flow, LENIENT, frames, strain, mismatch, luma=luma)
+        propagate_once(pixels, unknown, flow, LENIENT, frames, strain, luma=luma)
     return strain
 
 
@@ -59,7 +57,6 @@ def propagate_once(
     threshold: float,
     frames: slice = ALL,
     strain: np.ndarray | None = None,
-    mismatch: np.ndarray | None = None,
     doubted: np.ndarray | None = None,
     luma: np.ndarray | None = None,
 ) -> None:
@@ -73,7 +70,7 @@ def propagate_once(
     for part in parts:
         mask_pixels = MaskPixels.of(unknown, part)
         if len(mask_pixels):
-            _propagate_part(pixels, hidden, unknown, mask_pixels, flow, threshold, strain, mismatch, luma)
+            _propagate_part(pixels, hidden, unknown, mask_pixels, flow, threshold, strain, luma)
 
 
 def _parts(unknown: np.ndarray, frames: slice) -> list[slice]:
@@ -92,7 +89,6 @@ def _propagate_part(
     flow: FlowPair,
     threshold: float,
     strain: np.ndarray | None,
-    mismatch: np.ndarray | None,
     luma: np.ndarray | None,
 ) -> None:
     """As `propagate_once`, for the given mask pixels; `hidden` bool (T, H, W): pixels that are no sources."""
@@ -106,8 +102,6 @@ def _propagate_part(
     difference = local_difference(index, mask_pixels, candidates, weights)
     if strain is not None:
         drop_strained(mask_pixels, candidates, difference, weights, strain)
-    if mismatch is not None:
-        measure_mismatch(pixels, hidden, mask_pixels, candidates, weights, mismatch)
     if luma is not None:
         propagate_luma(luma, hidden, mask_pixels, candidates, weights)
     fused = fuse(candidates, weights)

@@ -14,7 +14,6 @@ from vidinpaint.numerics.laplace import interpolate_in_place
 from vidinpaint.numerics.morphology import areas
 from vidinpaint.numerics.threads import in_threads, shared_out
 from vidinpaint.propagation.key_frames import key_frames
-from vidinpaint.propagation.mismatch import set_matching
 from vidinpaint.propagation.propagate import LENIENT, propagate_once
 
 InpaintImage = Callable[[np.ndarray, np.ndarray], np.ndarray]
@@ -27,7 +26,6 @@ def synthesise_remaining(
     flow: FlowPair,
     inpaint: InpaintFrame,
     inpaint_remainder: InpaintImage | None = None,
-    mismatch: np.ndarray | None = None,
     doubted: np.ndarray | None = None,
     preference: np.ndarray | float = 1.0,
     strain: np.ndarray | None = None,
@@ -40,7 +38,6 @@ def synthesise_remaining(
     pixels, unknown    float32 (T, H, W, 3) in [0, 1], and bool (T, H, W)
     inpaint            (t, image (H, W, 3), mask (H, W)) -> image, for key frames
     inpaint_remainder  (image, mask) -> image, for pixels that remain at the end. Default: smooth interpolation
-    mismatch           as in `measure_mismatch`, 0 on key frames. Default: not measured
     doubted, strain    see `propagate_once`
     luma               see `full_size_luma.py`; `inpaint` fills that of key frames. Default: there is none
     at_once            threads that may call `inpaint` at the same time. Default: 1
@@ -51,14 +48,12 @@ def synthesise_remaining(
     def complete(keys: list[int]) -> None:
         for key in keys:
             pixels[key] = inpaint(key, pixels[key], unknown[key])
-            if mismatch is not None:
-                set_matching(mismatch[key], unknown[key])
             unknown[key] = False
 
     for keys in key_frames(unknown, flow, preference, spacing):
         before = unknown.copy()
         shared_out(complete, [keys[first::at_once] for first in range(min(at_once, len(keys)))])
-        propagate_once(pixels, unknown, flow, LENIENT, strain=strain, mismatch=mismatch, doubted=doubted, luma=luma)
+        propagate_once(pixels, unknown, flow, LENIENT, strain=strain, doubted=doubted, luma=luma)
         nearest = np.array(keys, np.int16)[np.abs(np.subtract.outer(range(len(origin)), keys)).argmin(1)]
         np.copyto(origin, nearest[:, None, None], where=before & ~unknown)
     fully_masked = unknown.all((1, 2))

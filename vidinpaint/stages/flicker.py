@@ -13,27 +13,24 @@ from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Window
 from vidinpaint.flow.dis import Dis
 from vidinpaint.propagation.flicker import reduce_flicker
-from vidinpaint.propagation.thin_parts import come_and_go
 
 
 @dataclass(frozen=True)
 class ReduceFlicker(Settings):
     """Spreads sudden changes under the mask over a few frames, along the flow.
 
-    Not under text that comes and goes, and not amid spray or restless water, which are meant to change.
+    Not amid spray or restless water, which are meant to change.
     """
 
     on: bool = setting(True, "Whether inpainted pixels that jump from frame to frame are evened out.")
     name: ClassVar[str] = "flicker"
     phase: ClassVar[Phase] = "compute"
-    changes: ClassVar[str] = "background"
+    changes: ClassVar[str] = "completed"
 
-    def __call__(
-        self, crop_mask: np.ndarray, moving: np.ndarray, flow: FlowPair, window: Window, background: Canvas
-    ) -> Canvas:
-        if not self.on or flow.static.all() or come_and_go(crop_mask):
-            return background
+    def __call__(self, moving: np.ndarray, flow: FlowPair, window: Window, completed: Canvas) -> Canvas:
+        if not self.on or flow.static.all():
+            return completed
         inpainted = moving[window.owned]
-        if not is_moving_texture(background.pixels, inpainted, flow, Dis().between):
-            reduce_flicker(background.pixels, inpainted, flow.cut(window.owned))
-        return background
+        if not is_moving_texture(completed.pixels, inpainted, flow, Dis().between):
+            reduce_flicker(completed.pixels, inpainted, flow.cut(window.owned))
+        return completed

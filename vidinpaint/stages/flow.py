@@ -15,7 +15,7 @@ from vidinpaint.core.settings import Settings, Table, setting
 from vidinpaint.core.window import Box
 from vidinpaint.flow.automatic import best_method
 from vidinpaint.flow.downscaling import IN_BLOCKS, LONGEST, downscaled, downscaling_steps
-from vidinpaint.flow.estimate import Guess, continued_flow, first_flow, refined_flow
+from vidinpaint.flow.estimate import Guess, first_flow, refined_flow
 from vidinpaint.flow.interface import FlowMethod
 from vidinpaint.flow.learned_completion import LearnedCompletion
 from vidinpaint.flow.local_cuts import with_local_cuts
@@ -32,7 +32,7 @@ from vidinpaint.weights.catalogue import portable
 
 MARGIN = 64  # pixels around what is unknown in which things may move
 FEW_PIXELS = 16_000_000
-"""Of all frames of a crop: up to so many, the strokes of a logo get flow of twice the size: 18 more bytes each."""
+"""Of all frames of a crop: up to so many, the strokes of a logo get flow of twice the size."""
 AUTO, RAFT = "auto", "raft"
 
 
@@ -83,23 +83,17 @@ class EstimateFlow(Settings):
             return FlowPair.zero(*unknown.shape)  # nobody needs it
         width, height = clip.width // at_rest.block, clip.height // at_rest.block
         follows = follows_object(at_rest.inpainted)
-        strokes, subtitles = are_strokes(unknown, height), come_and_go(unknown)
+        strokes = are_strokes(unknown, height)
         steps = downscaling_steps(width, height, self.longest if at_rest.block == 1 else int(IN_BLOCKS * self.longest))
-        if strokes and not (follows or subtitles) and unknown.size <= FEW_PIXELS:
+        if strokes and not (follows or come_and_go(unknown)) and unknown.size <= FEW_PIXELS:
             steps = max(0, steps - 1)
         frames, unknown = downscaled(at_rest.pixels, unknown, steps)
         method: FlowMethod = self._build_method(self.method).for_downscaled(steps + at_rest.block.bit_length() - 1)
         if steps and strokes and not follows:
             method = method.for_thin_masks()
-        # under text, what is beside it corrects it more cheaply than a second pass
-        passes = self.passes or (1 if strokes or subtitles else 0)
 
         def estimate(frames: np.ndarray, mask: np.ndarray) -> FlowPair:
-            if strokes and passes == 1 and method.completes and not (follows or self.learned):
-                flow = continued_flow(method, frames, mask)
-            else:
-                layers = self._has_layers() and not strokes
-                flow = self._estimate(method, frames, mask, follows, mask_fit.outlined, passes, layers)
+            flow = self._estimate(method, frames, mask, follows, mask_fit.outlined, self._has_layers() and not strokes)
             return with_local_cuts(flow, frames, mask)
 
         if not at_rest.is_from(Source.PROPAGATED).any():
@@ -111,15 +105,15 @@ class EstimateFlow(Settings):
         return flow.placed(around, *unknown.shape[1:]).scaled(1 << steps)
 
     def _estimate(
-        self, method: FlowMethod, frames: np.ndarray, mask: np.ndarray, follows: bool, outlined: bool, passes: int,
-        layers: bool,
-    ) -> FlowPair:  # fmt: skip
-        """follows, outlined, layers: see `first_flow`; passes: as the setting."""
+        self, method: FlowMethod, frames: np.ndarray, mask: np.ndarray, follows: bool, outlined: bool, layers: bool
+    ) -> FlowPair:
+        """follows, outlined, layers: see `first_flow`."""
         first = first_flow(method, frames, mask, self._initial_guess(), follows, outlined, layers)
         flow = first.background if follows_background(frames, mask, first, outlined) else first.completed
         del first  # large, and no longer needed
         if flow.background:
             return flow
+        passes = self.passes
         if not passes:  # beside an object, a draft still shows its soft edge and its shadow
             passes = 2 if not (outlined and method.completes) and needs_second_pass(flow, mask, follows) else 1
         for _ in range(0 if flow.static.all() else passes - 1):

@@ -17,7 +17,6 @@ from vidinpaint.flow.dis import Dis
 from vidinpaint.flow.disturbance import disturbed_shares
 from vidinpaint.inpainters.interface import VideoInpainter, inpaint_frames
 from vidinpaint.numerics.channels import pixels_where
-from vidinpaint.numerics.laplace import interpolate_in_place
 from vidinpaint.numerics.resampling import block_means, repeated
 from vidinpaint.planning.timeline import Timeline
 from vidinpaint.propagation.detail import with_detail
@@ -51,8 +50,8 @@ MAX_MOVING = 1_000_000  # pixels of all frames of a crop whose motion is synthes
 class Inpaint(UsesInpainters):
     """Inpaints the unfilled pixels of a few key frames and propagates them along the flow, so that all frames agree.
 
-    A key frame takes what the shot's reference frames show; only the rest is synthesised here. Under text that comes
-    and goes, the frames beside it have shown what can be found, and the few pixels left are interpolated smoothly.
+    A key frame takes what the shot's reference frames show; only the rest is synthesised here. Text that comes and
+    goes gets no further key frames (`spacing`): they took up to twice the time, and measured no better.
     """
 
     method: str = setting(PATCHES, "Inpainter for the key frames; one for videos gets all frames at once.")
@@ -93,13 +92,12 @@ class Inpaint(UsesInpainters):
         if isinstance(inpainter, VideoInpainter):
             return propagated.synthesised(inpaint_frames(inpainter, propagated.pixels, propagated.unfilled))
         unknown = propagated.unfilled
-        is_thin = propagated.mismatch is not None and not np.isnan(propagated.mismatch[unknown]).any()
-        if is_thin and come_and_go(mask[:, *crop.slices]):
-            interpolate_in_place(propagated.pixels, unknown)
-            return replace(propagated.synthesised(propagated.pixels), mismatch=propagated.mismatch)
+        is_thin = propagated.thin is not None and propagated.thin[unknown].all()
+        is_subtitle = is_thin and come_and_go(mask[:, *crop.slices])
         inpainted = np.count_nonzero(propagated.inpainted)
         many = np.count_nonzero(unknown) > (MIN_UNFILLED_THIN if is_thin else MIN_UNFILLED) * inpainted
         many &= not timeline.in_bar(crop)  # reference frames would bring the picture into it
+        many &= not is_subtitle  # the frames beside it have shown what can be found
         owned = clip.cut(window.start, window.stop)
         synthesise = image_synthesis(self.method, self.options, self.detail, self.curation)
         references = reference_frames if many else None
@@ -109,18 +107,17 @@ class Inpaint(UsesInpainters):
         key_frames = _KeyFrames(owned, mask[window.owned], crop, propagated.luma, references, synthesise)
         is_smooth = self.remainder_method == SMOOTH and SMOOTH not in self.options  # then all frames are done at once
         remainder = None if is_smooth else image_synthesis(self.remainder_method, self.options, 1.0)
-        pixels, mismatch = propagated.pixels, propagated.mismatch
-        own_flow = flow.cut(window.owned)
+        pixels, own_flow = propagated.pixels, flow.cut(window.owned)
         origin = synthesise_remaining(
-            pixels, unknown, own_flow, key_frames, remainder, mismatch, propagated.doubted,
-            key_frames.preference() * _calm(propagated, own_flow), propagated.strain, propagated.luma, self.spacing,
-            key_frames.at_once,
+            pixels, unknown, own_flow, key_frames, remainder, propagated.doubted,
+            key_frames.preference() * _calm(propagated, own_flow), propagated.strain, propagated.luma,
+            0 if is_subtitle else self.spacing, key_frames.at_once,
         )  # fmt: skip
         source = propagated.source_with(Source.SYNTHESISED, propagated.unfilled)
         for key, key_source in sorted(key_frames.sources.items()):
             source[(origin == key) & propagated.unfilled] = _prevailing(key_source)
             source[key] = np.where(key_source == Source.ORIGINAL, source[key], key_source)
-        return self._with_motion(propagated, Canvas(pixels, source, mismatch, luma=propagated.luma), flow)
+        return self._with_motion(propagated, Canvas(pixels, source, luma=propagated.luma), flow)
 
     def _with_motion(self, propagated: Canvas, completed: Canvas, flow: FlowPair) -> Canvas:
         """The completed canvas; amid a moving texture, a mask that stays is synthesised again, in motion.
@@ -131,8 +128,8 @@ class Inpaint(UsesInpainters):
         if self.method != PATCHES or not self.moving_textures or (inpainted != inpainted[0]).any():
             return completed
         again = inpainted & ~(propagated.unfilled & completed.is_from(Source.PROPAGATED))
-        if completed.mismatch is not None:
-            again &= np.isnan(completed.mismatch)
+        if propagated.thin is not None:
+            again &= ~propagated.thin
         worthwhile = MOSTLY * np.count_nonzero(inpainted) < np.count_nonzero(again) <= MAX_MOVING
         if not (worthwhile and is_moving_texture(completed.pixels, inpainted, flow, Dis().between)):
             return completed

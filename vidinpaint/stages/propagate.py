@@ -37,16 +37,12 @@ class Propagate:
         if doubted is not None:
             unknown |= doubted  # so that the background is synthesised from the background beside it
         thin = thin_parts(moving[owned], clip.height // window.block)
-        mismatch = strain = None
-        if thin.any():
-            mismatch = np.full(moving.shape, np.nan, np.float32)
-            mismatch[owned][thin] = np.inf
-        if np.array_equal(thin, moving[owned]) and come_and_go(moving):
-            # the mismatch tells how far to trust each pixel, so that one round is enough
-            propagate_once(pixels, unknown, flow, LENIENT, owned, mismatch=mismatch, luma=at_rest.luma)
+        if np.array_equal(thin, moving[owned]) and come_and_go(moving):  # a strict round first gained nothing here
+            strain = np.zeros(moving.shape, np.uint8)
+            propagate_once(pixels, unknown, flow, LENIENT, owned, strain, luma=at_rest.luma)
         else:
-            strain = propagate(pixels, unknown, flow, owned, mismatch, at_rest.luma)
+            strain = propagate(pixels, unknown, flow, owned, at_rest.luma)
         source = at_rest.source[owned]
         source[moving[owned] & ~unknown[owned]] = Source.PROPAGATED
-        more = (None if each is None else each[owned] for each in (mismatch, doubted, strain, at_rest.luma))
-        return Canvas(pixels[owned], source, *more)
+        more = (None if each is None else each[owned] for each in (doubted, strain, at_rest.luma))
+        return Canvas(pixels[owned], source, thin if thin.any() else None, *more)

@@ -205,6 +205,16 @@ def test_chroma_that_leaked_from_under_the_mask_is_replaced_and_luma_stays():
     np.testing.assert_allclose(clean @ (0.2126, 0.7152, 0.0722), tinted @ (0.2126, 0.7152, 0.0722), atol=5e-3)
 
 
+def test_the_faint_leak_of_a_white_logo_on_a_tinted_wall_is_replaced():
+    """It is only four levels, and hardly more than the noise; but all of the mask is filled from it."""
+    truth = np.random.default_rng(0).normal((0.6, 0.55, 0.5), 0.02, (1, 64, 80, 3)).astype(np.float32)
+    clip, mask, _ = yellow_box(margin=0)
+    clip = replace(clip, planes=subsampled(np.where(mask[..., None], np.float32(1), truth)))
+    beside = cv2.dilate(mask[0].astype(np.uint8), np.ones((3, 3)))[None].astype(bool) & ~mask
+    error = (rgb_from_planes(clip, Box(0, 0, 80, 64), mask) - truth)[beside]
+    assert np.abs(error.mean(0)).max() < 1.5 / 255
+
+
 def test_chroma_around_a_mask_with_a_margin_stays_as_it_is():
     clip, mask, _ = yellow_box(margin=4)
     box = Box(0, 0, 80, 64)

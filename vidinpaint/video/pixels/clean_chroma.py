@@ -20,7 +20,7 @@ _DISTANCE = 1.2  # chroma samples, standard deviation of the weights by distance
 _DIFFERENCE = 0.04  # of the range of codes, standard deviation of the weights by luma and by chroma
 _NEGLIGIBLE = 12  # exponent of a weight that changes no code
 _LEAK = 2.5  # times the difference between clean neighbours, from which on a difference is a leak,
-_SHIFT = 2.0  # or a shift of all samples towards one colour
+_SHIFT = 1.0  # or a shift towards one colour of the samples that are partly masked
 
 
 def clean_chroma(
@@ -50,7 +50,9 @@ def clean_chroma(
     replaced = _replaced(values, _padded(~leaked), guide, np.flatnonzero(_padded(wanted & leaked)))
     usual = np.abs(_differences(_replaced(values, _padded(~beside), guide, clean), values, clean)).mean()
     differences = _differences(replaced, values, outside)
-    if np.abs(differences).mean() < _LEAK * usual and np.abs(differences.mean(1)).max() < _SHIFT * usual:
+    mixed = _padded(covered).take(outside)  # these hold most of a leak; a mask along the blocks has none of them
+    shift = np.abs((differences[:, mixed] if mixed.any() else differences).mean(1)).max()
+    if np.abs(differences).mean() < _LEAK * usual and shift < _SHIFT * usual:
         return list(chroma)
     return list(np.rint(replaced[:, _BORDER:-_BORDER, _BORDER:-_BORDER]).astype(chroma[0].dtype))
 

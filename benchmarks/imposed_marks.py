@@ -81,9 +81,9 @@ def shape(name: str, height: int, width: int, opacity: float, rim: bool, corner:
         return logo(height, width, opacity, rim, corner)
     scale = height / 480
     if name == "word":
-        return _cornered(_letters("clideo.com", 20 * scale, 400), WHITE, opacity, height, width, corner)
+        return _cornered(letters_of("clideo.com", 20 * scale, 400), WHITE, opacity, height, width, corner)
     if name == "coloured":
-        return _cornered(_letters("Orange", 26 * scale, 800), (0.85, 0.42, 0.1), opacity, height, width, corner)
+        return _cornered(letters_of("Orange", 26 * scale, 800), (0.85, 0.42, 0.1), opacity, height, width, corner)
     if name == "icon":
         size = int(40 * scale)
         disc = np.zeros((_SUPERSAMPLING * size, _SUPERSAMPLING * size), np.uint8)
@@ -92,11 +92,11 @@ def shape(name: str, height: int, width: int, opacity: float, rim: bool, corner:
         cv2.fillPoly(disc, [triangle], 0, cv2.LINE_AA)
         return _cornered(_reduced(disc), WHITE, opacity, height, width, corner)
     if name == "badge":
-        letters = np.pad(_letters("LIVE", 22 * scale, 800), int(6 * scale))
+        letters = np.pad(letters_of("LIVE", 22 * scale, 800), int(6 * scale))
         plate = np.array((0.8, 0.05, 0.1), np.float32)
         colour = plate + letters[..., None] * (1 - plate)
         return _cornered(np.ones_like(letters), colour, 1.0, height, width, corner)
-    letters = _letters("sample stock", 56 * scale, 700)
+    letters = letters_of("sample stock", 56 * scale, 700)
     rows, columns = letters.shape
     turn = cv2.getRotationMatrix2D((columns / 2, rows / 2), 24, 1)
     turn[:, 2] += (width - columns) / 2, (height - rows) / 2
@@ -104,7 +104,7 @@ def shape(name: str, height: int, width: int, opacity: float, rim: bool, corner:
     return Template(alpha, np.ones((height, width, 3), np.float32), np.zeros_like(alpha))
 
 
-def _letters(word: str, size: float, weight: int) -> np.ndarray:
+def letters_of(word: str, size: float, weight: int) -> np.ndarray:
     """float32 (h, w), 0 to 1: a word without margins, letters `size` pixels high, thin at a weight of 400."""
     font, many = cv2.FontFace("sans"), int(_SUPERSAMPLING * size)
     page = np.zeros((2 * many, many * (len(word) + 2), 3), np.uint8)

@@ -6,6 +6,7 @@ from vidinpaint.stages.decode import Decode
 from vidinpaint.stages.detect import Detect
 from vidinpaint.stages.exposure import CompensateExposure, MatchExposure, RestoreExposure
 from vidinpaint.stages.finish import Finish
+from vidinpaint.stages.flicker import ReduceFlicker
 from vidinpaint.stages.flow import EstimateFlow
 from vidinpaint.stages.inpaint import Inpaint
 from vidinpaint.stages.marks import EstimateMarks, MaskMarks
@@ -37,9 +38,10 @@ graph = Graph(
     compensated=CompensateExposure(),
     at_rest=PropagateAtRest(),
     moving=FindMoving(),
-    flow=EstimateFlow(passes=1),  # un-blending already stands in where the flow is doubtful
+    flow=EstimateFlow(),
     propagated=Propagate(),
     completed=Inpaint(),
+    steady=ReduceFlicker(),
     whole=FuseUnblended(),
     inpainted=RestoreExposure(),
     finished=Finish(),

@@ -18,6 +18,9 @@ MAX_BESIDE, MAX_BESIDE_STILL = 1.6, 2.5
 """Most of `edges_beside`: 48 marks had up to 1.4; of a still scene, sharp edges may be in the box by chance."""
 MAX_OPAQUE = 0.03
 """Of a mark: if more is opaque, so are its coloured and its dark parts, which only look as if they were not."""
+MAX_OPAQUE_WHITE = 0.25
+"""The same of a mark without colours, whose specks are white things of the scene: up to .14, opaque ones from .4."""
+COLOURED = 0.1  # part of a mark that has a colour, at least
 CERTAIN = 0.75
 """Confidence from which on all of a mark was found: seven opaque ones had .81 to .91, changing words up to .5."""
 DOUBTFUL = 0.3
@@ -34,17 +37,19 @@ def is_whole(found: EstimatedMark, box: np.ndarray) -> bool:
     return edges_beside(found.frames, box, found.support) < (MAX_BESIDE_STILL if found.estimate.still else MAX_BESIDE)
 
 
-def is_opaque(found: EstimatedMark) -> bool:
-    """Whether more than a few specks of the mark let nothing through."""
-    return bool(dilate(found.template.alpha >= OPAQUE, MARGIN)[found.support].mean() > MAX_OPAQUE)
+def is_opaque(found: EstimatedMark, most: float = MAX_OPAQUE) -> bool:
+    """Whether more than a few specks of the mark, or than another share of it, let nothing through."""
+    return bool(dilate(found.template.alpha >= OPAQUE, MARGIN)[found.support].mean() > most)
+
+
+def needs_synthesis(found: EstimatedMark) -> bool:
+    """Whether the mark is opaque and nothing moves behind it: restored, it would be a smooth patch, or a stain."""
+    is_coloured = _coloured(found.template)[found.support].mean() > COLOURED
+    return found.estimate.still and is_opaque(found, MAX_OPAQUE if is_coloured else MAX_OPAQUE_WHITE)
 
 
 def template_fits(found: EstimatedMark) -> bool:
-    """Whether the mark keeps its shape, hides nothing broad, and the frames agree with its template."""
-    if opaque_part(found.template)[found.support].mean() > MAX_OPAQUE:
-        return False
-    if is_opaque(found) and (found.estimate.still or found.confidence < CERTAIN):
-        return False
+    """Whether the mark keeps its shape, and the frames agree with its template."""
     full = found.frames[found.opacity[found.chosen] == 1]
     if not len(full) or is_animated(full, found.template.alpha, found.support, found.confidence < CERTAIN):
         return False
@@ -61,14 +66,18 @@ def impossible_share(frames: np.ndarray, template: Template) -> float:
     return float(impossible.sum() / max(np.count_nonzero(deviation), 1))
 
 
-def pixels_to_inpaint(found: EstimatedMark, box: np.ndarray, whole: bool) -> np.ndarray:
-    """bool (h, w), True = inpaint: a mark that no template fits, in its rough box; whole: see `is_whole`."""
+def pixels_to_inpaint(found: EstimatedMark, box: np.ndarray, whole: bool, fits: bool) -> np.ndarray:
+    """bool (h, w), True = inpaint: a mark that is not un-blended, in its rough box; see `is_whole`, `template_fits`."""
     alpha = found.template.alpha
-    coloured = alpha * found.template.colour.std(2) > FAINT  # chroma reaches farther
-    support: np.ndarray = dilate((alpha > FAINT * alpha.max()) | dilate(coloured, 2), MARGIN) & box
-    if not whole or found.confidence < CERTAIN:
+    coloured = dilate(_coloured(found.template), 2)  # chroma reaches farther
+    support: np.ndarray = dilate((alpha > FAINT * alpha.max()) | coloured, MARGIN) & box
+    if not (whole and (fits or found.confidence >= CERTAIN)):
         support |= differing_pixels(found.frames, box) | _at_any_time(found.frames, box)
     return support
+
+
+def _coloured(template: Template) -> np.ndarray:
+    return np.asarray(template.alpha * template.colour.std(2) > FAINT)
 
 
 def _at_any_time(frames: np.ndarray, box: np.ndarray) -> np.ndarray:

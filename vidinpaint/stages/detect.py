@@ -8,6 +8,7 @@ from vidinpaint.core.graph import Phase
 from vidinpaint.core.progress import Progress
 from vidinpaint.detection.detection import Detection, Detections
 from vidinpaint.detection.footage import Footage
+from vidinpaint.detection.text.clocks import with_whole_clock
 from vidinpaint.masks.layers import source_of
 from vidinpaint.masks.sources.interface import DetectingSource
 from vidinpaint.masks.specs import MaskSpec
@@ -48,5 +49,6 @@ def _search(source: DetectingSource, footage: Footage, start: int, stop: int) ->
     """What a source finds in the frames start:stop, by their numbers in the whole footage."""
     if start >= stop:
         return ()
-    found = source.detect(footage.cut(start, stop))
+    part = footage.cut(start, stop)
+    found = (with_whole_clock(one, part) for one in source.detect(part))
     return tuple(replace(one, start=one.start + start, stop=one.stop + start) for one in found)

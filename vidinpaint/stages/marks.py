@@ -10,13 +10,14 @@ from vidinpaint.core.graph import Phase
 from vidinpaint.core.progress import Progress
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.detection.detection import Detections
+from vidinpaint.detection.text.changing_mark import changing_pixels
 from vidinpaint.marks.estimated_mark import estimate_mark
 from vidinpaint.marks.known_mark import place_mark
 from vidinpaint.marks.placed import Marks, PlacedMark
 from vidinpaint.marks.remaining_outline import missed_parts
 from vidinpaint.marks.template import Template
 from vidinpaint.marks.template_file import read_template
-from vidinpaint.marks.template_fit import is_opaque, is_whole, pixels_to_inpaint, template_fits
+from vidinpaint.marks.template_fit import is_opaque, is_whole, needs_synthesis, pixels_to_inpaint, template_fits
 from vidinpaint.masks.masks import Masks
 from vidinpaint.masks.regions import Region, replaced, still_regions
 from vidinpaint.numerics.morphology import bounding_box
@@ -26,6 +27,8 @@ from vidinpaint.video.info import VideoInfo
 from vidinpaint.video.readers import Reader
 
 BOX_FILL = 0.9  # of the rectangle around a mask: one that fills more is a box, also with rounded corners
+
+WHOLE_BOX = "no steady mark explains what a box holds, as where text changes: all of it was inpainted (try --mask text)"
 
 MISSED = 0.4
 """Share of `missed_parts` in a mask that was found, at most: eight right estimates had up to .15, that of the digit on
@@ -80,16 +83,17 @@ def _estimate(frames: RegionFrames, exact: bool) -> PlacedMark | None:
 
     exact  whether the mask holds the mark and little else: it stays, unless a half-transparent mark explains most of it
     """
-    shots, length = frames.shots, len(frames.region)
-    found = estimate_mark(frames.read, frames.given, shots, length)
-    whole = found.box is not None and (exact or is_whole(found, frames.given))
-    fits = whole and template_fits(found) and not (exact and is_opaque(found))
-    if exact and (not fits or missed_parts(frames.given, found.support).sum() > MISSED * frames.given.sum()):
+    given = frames.given
+    found = estimate_mark(frames.read, given, frames.shots, len(frames.region))
+    whole = found.box is not None and (exact or is_whole(found, given))
+    fits = whole and template_fits(found)
+    if exact and (not fits or is_opaque(found) or missed_parts(given, found.support).sum() > MISSED * given.sum()):
         return None
-    if fits:
+    changing = np.zeros_like(given) if exact else changing_pixels(found, given, frames.reader.info.turn)
+    if fits and not changing.any() and not needs_synthesis(found):
         placed = _placed(frames, found.template, found.support, found.opacity, found.confidence)
         return replace(placed, still=found.estimate.still)
-    support = pixels_to_inpaint(found, frames.given, whole)
+    support = pixels_to_inpaint(found, given, whole, fits) | changing
     return _placed(frames, found.template, support, found.opacity, 0.0) if support.any() else None
 
 
@@ -118,15 +122,17 @@ class MaskMarks:
     phase: ClassVar[Phase] = "plan"
 
     def __call__(self, given_masks: Masks, marks: Marks) -> Masks:
+        boxed = [mark for mark in marks.placed if _is_box(mark.given)]
         pairs = [
             (
                 Region(mark.box, mark.start, mark.stop, mark.given),
                 Region(mark.box, mark.start, mark.stop, mark.support & mark.given),
             )
-            for mark in marks.placed
-            if _is_box(mark.given)
+            for mark in boxed
         ]
-        return replaced(given_masks, pairs)
+        masks = replaced(given_masks, pairs)
+        is_unexplained = any(not mark.confidence and mark.support[mark.given].all() for mark in boxed)
+        return masks.with_note(WHOLE_BOX) if is_unexplained else masks
 
 
 def _is_box(mask: np.ndarray) -> bool:

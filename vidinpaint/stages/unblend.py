@@ -117,12 +117,12 @@ class FuseUnblended:
     changes: ClassVar[str] = "unblended"
 
     def __call__(
-        self, unblended: Unblended, crop_mask: np.ndarray, exposure: Levels, completed: Canvas, window: Window
+        self, unblended: Unblended, crop_mask: np.ndarray, exposure: Levels, steady: Canvas, window: Window
     ) -> Canvas:
         owned = window.owned
         pixels, deviation = unblended.pixels[owned], unblended.deviation[owned]
         exposure.cut(owned).level(pixels)
-        fused, weight = fuse(completed.pixels, pixels, deviation, crop_mask[owned])
+        fused, weight = fuse(steady.pixels, pixels, deviation, crop_mask[owned])
         known = (deviation > 0) & ~crop_mask[owned]
-        source = completed.source_with(Source.UNBLENDED, known | (weight > 0.5))
+        source = steady.source_with(Source.UNBLENDED, known | (weight > 0.5))
         return Canvas(pixels_where(known, pixels, fused), source)

@@ -7,7 +7,18 @@ import numpy as np
 
 from vidinpaint.core.window import Box
 from vidinpaint.detection.text.probability_map import Found, line_boxes
+from vidinpaint.weights.catalogue import Weights
 from vidinpaint.weights.onnx_network import OnnxNetwork
+
+DETECTOR = Weights(
+    "pp_ocr_v4_det",
+    "text",
+    "pp_ocr_v4_det.onnx",
+    "the text detector of PP-OCRv4, mobile",
+    "https://github.com/PaddlePaddle/PaddleOCR",
+    "Apache-2.0",
+    bundled=True,
+)
 
 MEAN = np.array((0.485, 0.456, 0.406), np.float32)  # of the training images, in the order that PP-OCR feeds them: BGR
 DEVIATION = np.array((0.229, 0.224, 0.225), np.float32)

@@ -5,7 +5,6 @@ It reads English, digits and Chinese.
 
 from collections.abc import Sequence
 from dataclasses import replace
-from itertools import groupby
 from pathlib import Path
 
 import cv2
@@ -30,6 +29,7 @@ READER = Weights(
 CHARACTERS = BUNDLED_FOLDER / "pp_ocr_v4_rec.txt"  # one a line, in the order of the network's classes
 HEIGHT = 48  # pixels of a line as the network sees it
 STEP = 32  # pixels; widths are multiples of it, so that OpenCV plans the network for few sizes
+COLUMNS = 8  # pixels from one class that the network gives to the next
 MARGIN = 0.1  # of the height of a line, around it
 BLANK = 0  # the class of "no character", which separates equal ones
 
@@ -58,15 +58,21 @@ class LineReader:
     def __init__(self, path: Path) -> None:
         self._characters = ["", *CHARACTERS.read_text(encoding="utf-8").splitlines(), " "]
         classes = len(self._characters)
-        self._network = OnnxNetwork(path, "the recogniser of PP-OCRv4", (HEIGHT, STEP), (1, STEP // 8, classes))
+        self._network = OnnxNetwork(path, "the recogniser of PP-OCRv4", (HEIGHT, STEP), (1, STEP // COLUMNS, classes))
 
     def text(self, picture: np.ndarray) -> str:
         """The text of one line, uint8 (h, w, 3) RGB; empty where there is none."""
+        return "".join(character for character, _ in self.characters(picture)).strip()
+
+    def characters(self, picture: np.ndarray) -> list[tuple[str, int]]:
+        """The same one by one, each with a column of the picture that lies within it."""
         width = max(1, round(picture.shape[1] * HEIGHT / picture.shape[0]))
         line = np.zeros((HEIGHT, -(-width // STEP) * STEP, 3), np.float32)
         line[:, :width] = cv2.resize(picture, (width, HEIGHT))[..., ::-1] / np.float32(127.5) - 1
         classes = self._network(line)[0].argmax(1)
-        return "".join(self._characters[number] for number, _ in groupby(classes) if number != BLANK).strip()
+        firsts = np.flatnonzero((classes != BLANK) & (np.diff(classes, prepend=BLANK) != 0))
+        columns = (firsts + 0.5) * COLUMNS * picture.shape[1] / width
+        return [(self._characters[number], int(column)) for number, column in zip(classes[firsts], columns)]
 
 
 def _middle(line: Detection) -> int:

@@ -8,7 +8,7 @@ from vidinpaint.detection.area import Area
 from vidinpaint.detection.detection import Detection
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.text.glyph_network import GLYPHS
-from vidinpaint.detection.text.network import LineDetector
+from vidinpaint.detection.text.network import DETECTOR, LineDetector
 from vidinpaint.detection.text.probability_map import FindLines
 from vidinpaint.detection.text.reading import READER, read_lines
 from vidinpaint.detection.text.search import find_text
@@ -47,19 +47,7 @@ class Text(DetectingSource, Learned):
     )
     weights: str = setting("", "A name that `vidinpaint models` lists, or a file; empty: the first installed.")
 
-    known_weights: ClassVar[tuple[Weights, ...]] = (
-        Weights(
-            "pp_ocr_v4_det",
-            "text",
-            "pp_ocr_v4_det.onnx",
-            "the text detector of PP-OCRv4, mobile",
-            "https://github.com/PaddlePaddle/PaddleOCR",
-            "Apache-2.0",
-            bundled=True,
-        ),
-        READER,
-        GLYPHS,
-    )
+    known_weights: ClassVar[tuple[Weights, ...]] = (DETECTOR, READER, GLYPHS)
 
     def __post_init__(self) -> None:
         super().__post_init__()

@@ -12,7 +12,7 @@ from vidinpaint.core.orientation import Turn
 from vidinpaint.core.window import Box
 from vidinpaint.detection.detection import Detection, draw, trimmed
 from vidinpaint.detection.footage import Footage
-from vidinpaint.detection.text.changing import Reading, changing_digits, words_change
+from vidinpaint.detection.text.changing import Reading, TextInMask, changing_digits, words_change
 from vidinpaint.detection.text.changing_mark import changing_pixels
 from vidinpaint.detection.text.clocks import with_whole_clock
 from vidinpaint.marks.estimated_mark import estimate_mark
@@ -82,3 +82,7 @@ def test_letters_that_were_misread_or_hidden_are_no_change() -> None:
     assert not changing_digits(readings)
     assert words_change(_readings("itislate", "notyetwait"))
     assert changing_digits(_readings("home10away", "home11away")) == [50]
+
+
+def test_a_strip_that_is_too_thin_for_the_detector_has_no_text() -> None:
+    assert TextInMask([np.zeros((2, 4000, 3), np.uint8)], np.ones((2, 4000), bool), 0.5).lines == [[]]

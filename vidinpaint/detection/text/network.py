@@ -40,6 +40,8 @@ class LineDetector:
         """The level lines of text in a picture uint8 (H, W, 3) RGB, with boxes in its pixels."""
         height, width = picture.shape[:2]
         scale = min(LARGEST_SCALE, self._longest / max(height, width))
+        if min(height, width) * scale < 1:  # a strip of which no row would be left
+            return []
         probability = self._probability(
             cv2.resize(
                 picture, None, fx=scale, fy=scale, interpolation=cv2.INTER_AREA if scale < 1 else cv2.INTER_CUBIC

@@ -23,9 +23,11 @@ def changing_pixels(found: EstimatedMark, box: np.ndarray, upright: Turn) -> np.
     text, support, changing = TextInMask(pictures, upright(box), HELD), upright(found.support), np.zeros_like(box)
     if not any(text.lines) or support[text.box.slices].sum() < TEXT_SHARE * support.sum():
         return changing
-    without_mark = any(lines and not shown for lines, shown in zip(text.lines, found.opacity[found.chosen[chosen]]))
-    if without_mark or words_change(readings := text.readings()):
+    if any(lines and not shown for lines, shown in zip(text.lines, found.opacity[found.chosen[chosen]])):
+        return box  # text in a frame without the mark is another one, also in a script that is not read
+    readings = text.readings()
+    if words_change(readings):
         return box
     if columns := changing_digits(readings):
-        upright(changing)[rest_of_line(support, text.box, min(columns)).slices] = True
+        upright(changing)[rest_of_line(support, text.box, min(columns)).slices] = True  # through a view
     return np.asarray(changing & box)

@@ -5,10 +5,7 @@ Masks of text and of marks are made from what their frames have in common. That 
 
 from dataclasses import replace
 
-import numpy as np
-
-from vidinpaint.core.window import Box
-from vidinpaint.detection.detection import Detection, trimmed
+from vidinpaint.detection.detection import Detection, draw, trimmed
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.text.changing import TextInMask, changing_digits, frames_to_read, rest_of_line
 from vidinpaint.detection.text.overlay import seconds
@@ -27,7 +24,7 @@ def with_whole_clock(found: Detection, footage: Footage) -> Detection:
     seen = found.box.expanded(round(BESIDE * footage.width), round(ABOVE * footage.height), *size)
     frames = found.start + frames_to_read(found.stop - found.start)
     pictures = [footage.rgb(frame, frame + 1)[0][seen.slices].copy() for frame in frames.tolist()]
-    mask = _placed(found.mask, found.box, seen)
+    mask = draw([found], found.start, found.start + 1, footage.height, footage.width)[0][seen.slices]
     text = TextInMask(pictures, mask, HELD)
     columns = changing_digits(text.readings())
     if not columns:
@@ -35,10 +32,3 @@ def with_whole_clock(found: Detection, footage: Footage) -> Detection:
     mask[rest_of_line(mask, text.box, min(columns)).slices] = True
     box, mask = trimmed(seen, mask)
     return replace(found, kind="text", box=box, mask=mask)
-
-
-def _placed(mask: np.ndarray, box: Box, larger: Box) -> np.ndarray:
-    """bool (larger.height, larger.width): the mask of a box that lies in the larger one."""
-    placed = np.zeros((larger.height, larger.width), bool)
-    placed[box.within(larger).slices] = mask
-    return placed

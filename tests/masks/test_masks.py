@@ -278,3 +278,8 @@ def test_refusals(tmp_path: Path) -> None:
         _open(MaskSpec(np.zeros((5, 5), bool)))
     with pytest.raises(SettingError):
         _open("1,1,5,5", grow=-2)
+
+
+def test_masks_of_several_intervals_lie_frame_by_frame_in_memory() -> None:
+    """Kernels take no other arrays, and those that are made of the masks inherit their order."""
+    assert _open("4,4,8,8@0.2-0.8").read(0, COUNT).flags.c_contiguous

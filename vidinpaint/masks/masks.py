@@ -124,7 +124,9 @@ class Masks:
             if interval.start >= stop:
                 break
             pieces.append(interval.read(max(start, interval.start), min(stop, interval.stop)))
-        masks = pieces[0] if len(pieces) == 1 else np.concatenate(pieces)
+        masks = pieces[0]
+        if len(pieces) > 1:  # of views that repeat a mask, NumPy would make an array in which time varies fastest
+            masks = np.concatenate(pieces, out=np.empty((sum(map(len, pieces)), *masks.shape[1:]), bool))
         masks.flags.writeable = False
         return masks
 

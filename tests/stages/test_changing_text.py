@@ -12,7 +12,7 @@ from vidinpaint.core.orientation import Turn
 from vidinpaint.core.window import Box
 from vidinpaint.detection.detection import Detection, draw, trimmed
 from vidinpaint.detection.footage import Footage
-from vidinpaint.detection.text.changing import Reading, TextInMask, changing_digits, words_change
+from vidinpaint.detection.text.changing import Reading, TextInMask, changing_digits, in_reading_order, words_change
 from vidinpaint.detection.text.changing_mark import changing_pixels
 from vidinpaint.detection.text.clocks import with_whole_clock
 from vidinpaint.marks.estimated_mark import estimate_mark
@@ -86,3 +86,9 @@ def test_letters_that_were_misread_or_hidden_are_no_change() -> None:
 
 def test_a_strip_that_is_too_thin_for_the_detector_has_no_text() -> None:
     assert TextInMask([np.zeros((2, 4000, 3), np.uint8)], np.ones((2, 4000), bool), 0.5).lines == [[]]
+
+
+@pytest.mark.parametrize("off", [-2, 2])
+def test_lines_are_read_in_one_order_though_their_boxes_tremble(off: int) -> None:
+    lines = [Box(10, 10, 60, 18), Box(90, 10 + off, 40, 18), Box(10 + off, 26, 60, 18)]
+    assert in_reading_order(lines[::-1]) == lines

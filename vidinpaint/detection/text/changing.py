@@ -32,6 +32,15 @@ def frames_to_read(length: int) -> np.ndarray:
     return np.unique(np.linspace(0, length - 1, np.clip(length // EVERY, *READ)).round().astype(int))
 
 
+def in_reading_order(lines: Sequence[Box]) -> list[Box]:
+    """Row by row, and from the left; the same for boxes that lie a pixel or two off."""
+
+    def top_of_row(line: Box) -> int:
+        return min(other.y for other in lines if other.y <= line.y + line.height // 2 < other.y + other.height)
+
+    return sorted(lines, key=lambda line: (top_of_row(line), line.x))
+
+
 class TextInMask:
     """The lines of text that a mask holds in some frames. Raises WeightsError for a network that is damaged.
 
@@ -46,7 +55,8 @@ class TextInMask:
 
         detector = LineDetector(find(DETECTOR.method, "", (DETECTOR,)), int(np.clip(max(mask.shape), *SIZES)))
         self._pictures = pictures
-        self.lines = [sorted(line.box for line in detector.lines(picture) if counts(line.box)) for picture in pictures]
+        found = ([line.box for line in detector.lines(picture) if counts(line.box)] for picture in pictures)
+        self.lines = [in_reading_order(lines) for lines in found]
 
     @property
     def box(self) -> Box:

@@ -26,8 +26,15 @@ def test_the_better_of_two_estimates_counts_more() -> None:
     fused, weight = fuse(wrong, unblended, deviation, where)
     assert weight[:, 10:, :30].min() > 0.95
     assert weight[:, 10:, 50:70].mean() < 0.4
-    for nothing in (fused[:, :5] - wrong[:, :5], weight[:, :5], fused[:, :, 70:] - wrong[:, :, 70:], weight[:, :, 70:]):
+    for nothing in (fused[:, :5] - wrong[:, :5], weight[:, :5], weight[:, :, 70:]):
         assert not nothing.any()
+
+
+def test_opaque_letters_do_not_stand_out_where_the_rest_of_a_mark_is_corrected() -> None:
+    deviation = np.full(MARK.shape, 0.01, np.float32)
+    deviation[:, 25:31, 25:55] = np.inf
+    fused, _ = fuse(PLAIN + np.float32(0.2) * MARK[..., None], PLAIN, deviation, MARK)
+    assert np.abs(fused - PLAIN).max() < 0.02
 
 
 def test_a_stain_of_propagated_pixels_goes_also_from_a_plain_surface() -> None:

@@ -8,6 +8,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.numerics.channels import channel_mean, per_channel
+from vidinpaint.numerics.laplace import interpolate_in_place
 from vidinpaint.numerics.threads import frame_by_frame
 
 SIDE = 11  # pixels per side of the neighbourhood: some 300 values with their channels, and still within one texture
@@ -23,22 +24,25 @@ def fuse(
     pixels     float32 (T, H, W, 3) RGB: propagated or synthesised
     unblended  float32 (T, H, W, 3) RGB
     deviation  float32 (T, H, W): standard deviation of the un-blended pixels; infinite where they say nothing
-    where      bool (T, H, W), True where both are known; other pixels are not changed, and have weight 0
+    where      bool (T, H, W), True = inpainted; other pixels are not changed, and have weight 0
+
+    Where un-blended pixels say nothing, the change of those around is interpolated: else letters would stand out.
     """
     both = where & np.isfinite(deviation)
     if not both.any():
         return pixels, np.zeros_like(deviation)
-    fused, weight = frame_by_frame(_fused, pixels, unblended, deviation, both)
-    return fused, weight
+    change, weight = frame_by_frame(_change, pixels, unblended, deviation, both)
+    interpolate_in_place(change, where & ~both)
+    return np.clip(pixels + change, 0, 1), weight
 
 
-def _fused(
+def _change(
     pixels: np.ndarray, unblended: np.ndarray, deviation: np.ndarray, known: np.ndarray
 ) -> tuple[np.ndarray, np.ndarray]:
-    """Of one frame, (1, h, w, ...)."""
+    """What is added to the pixels, and the weights, of one frame, (1, h, w, ...)."""
     difference, variance = unblended - pixels, np.where(known, deviation, np.float32(0)) ** 2
     local = channel_mean(difference**2) * known, variance, known.astype(np.float32)
     squares, usual, share = (cv2.blur(one[0], (SIDE, SIDE)) for one in local)
     of_inpainted = np.maximum(squares / SHOWN - usual, LEAST * usual) / (share + 1e-6) + 1e-8
     weight = known * of_inpainted / (of_inpainted + variance)
-    return pixels + per_channel(weight) * difference, weight
+    return per_channel(weight) * difference, weight

@@ -4,14 +4,14 @@ import pytest
 
 from tests.marks.scene import blended
 from tests.scenes import pan, psnr
-from vidinpaint.marks.band import as_band
 from vidinpaint.marks.estimation import estimate
 from vidinpaint.marks.template import Template
 from vidinpaint.marks.unblending import unblend
 
 H, W = 201, 303  # no multiples of a factor
-BOX, PLATE = np.zeros((2, H, W), bool)
-BOX[24:-24, 24:-24], PLATE[33:-32, 35:-30] = True, True
+BOX = np.pad(np.ones((H - 48, W - 48), bool), 24)
+PLATE = cv2.fillPoly(np.zeros((H, W), np.uint8), [np.array([(35, 48), (270, 33), (273, 150), (40, 169)])], 1) > 0
+"""Askew: no panel."""
 TRUTH = pan(16, H, W, 9.0, 4.0)
 
 
@@ -42,19 +42,3 @@ def test_what_looks_like_a_plate_only_at_a_reduced_size_is_none(monkeypatch: pyt
     monkeypatch.setattr("vidinpaint.marks.large_marks._doubt", lambda _, factor: -factor)
     left = np.diff(unblend(frames, estimate(frames, BOX).template)[0] - TRUTH, axis=2)
     assert left.std() < 0.5 * np.diff(frames - TRUTH, axis=2).std()
-
-
-@pytest.mark.parametrize("bottom", [170, H])
-def test_a_band_across_the_frame_is_un_blended(bottom: int) -> None:
-    band, box = np.zeros((2, H, W), bool)
-    band[110:bottom], box[102 : bottom + 8] = True, True
-    alpha = np.float32(0.5) * band
-    frames = blended(TRUTH, Template(alpha, np.zeros((H, W, 3), np.float32), 0 * alpha))
-    found = unblend(frames, estimate(frames, box).template, subsampled=False)[0]
-    assert psnr(found, TRUTH, np.tile(band, (16, 1, 1))) > 29
-
-
-def test_a_wide_box_without_a_band_has_none() -> None:
-    box = np.zeros((H, W), bool)
-    box[102:] = True
-    assert as_band(TRUTH, box) is None

@@ -86,9 +86,10 @@ def _measured(frames: np.ndarray, found: Estimate, used: np.ndarray) -> tuple[np
 
     Edges of a still scene under the mark make all factors too large or too small alike.
     """
-    factors, deviations = opacity_factors(frames, found.template, found.support)
+    template = found.panel or found.template
+    factors, deviations = opacity_factors(frames, template, found.support)
     usual = np.float32(max(np.median(factors[used & (factors >= factors[used].mean() / 2)]), _LEAST_FACTOR))
-    return factors / usual, deviations / usual, replace(found.template, alpha=usual * found.template.alpha)
+    return factors / usual, deviations / usual, replace(template, alpha=usual * template.alpha)
 
 
 def _not_faded(factors: np.ndarray) -> np.ndarray:

@@ -6,6 +6,7 @@ import numpy as np
 
 from vidinpaint.marks.large_marks import matte_of_any_size
 from vidinpaint.marks.matte import POSSIBLE, Matte
+from vidinpaint.marks.panels.panel_template import panel_templates
 from vidinpaint.marks.template import Means, Template
 from vidinpaint.marks.variety import variety
 from vidinpaint.numerics.morphology import bounding_box, dilate
@@ -28,12 +29,14 @@ class Estimate:
                 empty if no mark was found
     confidence  0 to 1: what the mark changes, over the sum of that and its standard deviation
     still       whether nothing moves behind it. Default: False
+    panel       of a mark on a panel: `PanelTemplates.bare`, while the template is the safe one. Default: None
     """
 
     template: Template
     support: np.ndarray
     confidence: float
     still: bool = False
+    panel: Template | None = None
 
 
 def estimate(frames: np.ndarray, mask: np.ndarray) -> Estimate:
@@ -49,6 +52,8 @@ def estimate(frames: np.ndarray, mask: np.ndarray) -> Estimate:
     if box is None or mask.all():
         return nothing(mask.shape)
     distinct, still = variety(frames, mask)
+    if panel := panel_templates(frames, mask):
+        return Estimate(panel.safe, panel.safe.alpha > 0, 1.0, still, panel.bare)
     frames, allowed = frames[distinct], np.zeros_like(mask)
     allowed[box.expanded(_ROOM, _ROOM, *mask.shape[::-1]).slices] = True
     matte = matte_of_any_size(frames, allowed)

@@ -4,16 +4,15 @@ Far from the edge, nothing tells it from the picture, and the network guesses. B
 about the same background B, so that those inside are (1 - a) B + a C: a line, whose slope is the ratio of deviations.
 """
 
-import cv2
 import numpy as np
 
 from vidinpaint.marks.matte import Matte
 from vidinpaint.marks.prediction import predict
+from vidinpaint.marks.sides import both_sides
 from vidinpaint.marks.statistics import LUMA
 from vidinpaint.numerics.morphology import dilate
 
 BROAD = 14  # pixels from the edge, of the innermost ones at least
-FRAMES = 12  # that are measured, at most
 LEAST_CORRELATION = 0.5  # between the two sides
 OTHER_COLOUR, MOST_OTHER = 0.4, 0.03  # difference in luma, and the share of such pixels: letters on a plate, or a rim
 IMPOSSIBLE = 0.1  # beyond black or white: such pixels are small letters, too
@@ -34,7 +33,7 @@ def as_flat_layer(matte: Matte, frames: np.ndarray, blur: int) -> Matte | None:
     inside, outside = ~dilate(~shape, blur // 2 + 1), ~dilate(shape, blur // 2 + 1)
     grey = matte.colour @ LUMA
     other = inside & (np.abs(grey - np.median(grey[inside])) > OTHER_COLOUR)
-    line = _line(frames[:: -(-len(frames) // FRAMES)], inside, outside, blur + 2)
+    line = _line(frames, inside, outside, blur + 2)
     if line is None or other[inside].mean() > MOST_OTHER:
         return None
     (opacity, colour), mean, edge = line, frames.mean(0), ~inside & ~outside
@@ -51,15 +50,9 @@ def _line(
     frames: np.ndarray, inside: np.ndarray, outside: np.ndarray, reach: int
 ) -> tuple[np.float32, np.ndarray] | None:
     """Opacity and colour (3,) by both sides, within some pixels of the edge; None if they differ in more."""
-    between, size = dilate(inside, reach) & dilate(outside, reach), (2 * reach + 1,) * 2
-    if not between.any():
+    marked, clean = (side.reshape(-1, 3) for side in both_sides(frames, inside, outside, reach))
+    if not marked.size:
         return None
-
-    def means(side: np.ndarray) -> np.ndarray:
-        share = cv2.blur(side.astype(np.float32), size)[between, None]
-        return np.concatenate([cv2.blur(frame * side[..., None], size)[between] / share for frame in frames])
-
-    marked, clean = means(inside), means(outside)
     for _ in range(3):  # without the places where the picture has an edge, too
         one, other = marked - marked.mean(0), clean - clean.mean(0)
         slope = one.std() / (other.std() + 1e-6)

@@ -3,7 +3,6 @@
 import cv2
 import numpy as np
 
-from vidinpaint.marks.band import as_band
 from vidinpaint.marks.flat_layer import as_flat_layer
 from vidinpaint.marks.matte import POSSIBLE, Matte, find_matte, mean_matte
 from vidinpaint.marks.statistics import LUMA, statistics
@@ -21,8 +20,6 @@ EDGE = 0.06  # by which the effect of a mark differs between neighbours where it
 
 def matte_of_any_size(frames: np.ndarray, allowed: np.ndarray) -> Matte:
     """The matte of frames float32 (T, h, w, 3), seen at the size at which it is surest; see `matte.find_matte`."""
-    if band := as_band(frames, allowed):
-        return band
     if allowed.sum() < LARGE:
         return mean_matte(statistics(frames), allowed)
     views = {

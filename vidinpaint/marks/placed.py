@@ -1,6 +1,6 @@
 """`PlacedMark`: a mark at its place in the clip, and its opacity over time; `Marks`: all of a clip."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 import numpy as np
 
@@ -49,6 +49,10 @@ class PlacedMark:
         """0 to 1: that of its inner pixels, where it is strongest."""
         alpha = self.template.alpha
         return min(1.0, float(np.quantile(alpha[alpha >= alpha.max() / 2], 0.75) * self.strength.max()))
+
+    def during(self, run: slice) -> "PlacedMark":
+        """The same mark in some of its frames, counted from its first one."""
+        return replace(self, start=self.start + run.start, stop=self.start + run.stop, strength=self.strength[run])
 
 
 @dataclass(frozen=True, eq=False)

@@ -11,13 +11,15 @@ from vidinpaint.core.progress import Progress
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.detection.detection import Detections
 from vidinpaint.detection.text.changing_mark import changing_pixels
-from vidinpaint.marks.estimated_mark import estimate_mark
+from vidinpaint.marks.estimated_mark import EstimatedMark, estimate_mark
 from vidinpaint.marks.known_mark import place_mark
+from vidinpaint.marks.panels.steady_runs import steady_runs, without_dips
 from vidinpaint.marks.placed import Marks, PlacedMark
 from vidinpaint.marks.remaining_outline import missed_parts
 from vidinpaint.marks.template import Template
 from vidinpaint.marks.template_file import read_template
 from vidinpaint.marks.template_fit import is_opaque, is_whole, needs_synthesis, pixels_to_inpaint, template_fits
+from vidinpaint.marks.unblending import OPAQUE
 from vidinpaint.masks.masks import Masks
 from vidinpaint.masks.regions import Region, replaced, still_regions
 from vidinpaint.numerics.morphology import bounding_box
@@ -60,8 +62,8 @@ class EstimateMarks(Settings):
         with reader.reopen() as own_reader:
             for region, kinds in regions:
                 frames = RegionFrames(own_reader, timeline, region)
-                mark = (_place(frames, known) if known else None) or _estimate(frames, bool(kinds))
-                placed += [mark] if mark else []
+                mark = _place(frames, known) if known else None
+                placed += [mark] if mark else _estimate(frames, bool(kinds))
                 progress.advance(1)
         return Marks(tuple(placed))
 
@@ -76,15 +78,33 @@ def _found_as(region: Region, info: VideoInfo, detections: Detections) -> set[st
     return {one.kind for one in detections.all if one.start < stop and start < one.stop and one.box.overlaps(box)}
 
 
-def _estimate(frames: RegionFrames, exact: bool) -> PlacedMark | None:
-    """The mark as its frames show it; None if nothing is known of it.
+def _estimate(frames: RegionFrames, exact: bool) -> list[PlacedMark]:
+    """The mark as its frames show it, for the times in which anything is known of it; exact: see `_plain_mark`."""
+    found = estimate_mark(frames.read, frames.given, frames.shots, len(frames.region))
+    if found.estimate.panel:
+        return _panel_marks(frames, found)
+    mark = _plain_mark(frames, found, exact)
+    return [mark] if mark else []
 
-    With a confidence of 0 if no template fits: then only the pixels are known that it changes.
+
+def _panel_marks(frames: RegionFrames, found: EstimatedMark) -> list[PlacedMark]:
+    """One for each time in which a panel is un-blended, or is not there; at all other times the mask is inpainted."""
+    opacity = without_dips(found.opacity)
+    runs = steady_runs(opacity)
+    if (found.template.alpha[found.support] >= OPAQUE).all():
+        runs = [run for run in runs if not opacity[run].any()]
+    if not runs or changing_pixels(found, frames.given, frames.reader.info.turn).any():
+        return []
+    whole = _placed(frames, found.template, found.support, opacity, found.confidence)
+    return [replace(whole, still=found.estimate.still).during(run) for run in runs]
+
+
+def _plain_mark(frames: RegionFrames, found: EstimatedMark, exact: bool) -> PlacedMark | None:
+    """With a confidence of 0 if no template fits: then only the pixels are known that it changes; None if not these.
 
     exact  whether the mask holds the mark and little else: it stays, unless a half-transparent mark explains most of it
     """
     given = frames.given
-    found = estimate_mark(frames.read, given, frames.shots, len(frames.region))
     whole = found.box is not None and (exact or is_whole(found, given))
     fits = whole and template_fits(found)
     if exact and (not fits or is_opaque(found) or missed_parts(given, found.support).sum() > MISSED * given.sum()):

@@ -37,6 +37,10 @@ def test_opaque_letters_do_not_stand_out_where_the_rest_of_a_mark_is_corrected()
     assert np.abs(fused - PLAIN).max() < 0.02
 
 
+def test_what_the_exposure_has_made_brighter_than_white_stays_so() -> None:
+    assert np.allclose(fused_with(PLAIN + 1, PLAIN + 1, 0.01), PLAIN + 1)
+
+
 def test_a_stain_of_propagated_pixels_goes_also_from_a_plain_surface() -> None:
     noise = 0.06 * np.random.default_rng(0).standard_normal(PLAIN.shape, np.float32)
     stained = PLAIN + np.float32(0.15) * MARK[..., None]

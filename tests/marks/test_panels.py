@@ -90,11 +90,9 @@ def test_opacity_and_colour_are_measured(opacity: float, colour: tuple[float, fl
 
 
 def test_what_cannot_be_un_blended_has_no_tint() -> None:
-    shaded = over(MOVING, 0.6 * cv2.GaussianBlur(dilate(BAR, 3).astype(np.float32), (0, 0), 3), BLACK)
     plain = np.full_like(MOVING, 0.3)
     assert measure_tint(over(MOVING, 1.0 * BAR, BLUE), BAR, BAR) is None
     assert measure_tint(over(MOVING, BAR * (X - 30) / 220, WHITE), BAR, BAR) is None
-    assert measure_tint(over(shaded, 0.5 * BAR, WHITE), BAR, BAR) is None
     assert measure_tint(over(plain, 1.0 * BAR, (0.045, 0.045, 0.045)), BAR, BAR) is None
 
 
@@ -109,9 +107,16 @@ def test_letters_count_as_opaque_and_the_rest_is_un_blended(ink: float) -> None:
     assert psnr(found, MOVING, bare) > 33
 
 
-def test_an_opaque_panel_hides_all_of_its_box() -> None:
-    box = rough(BAR)
-    assert (estimate(over(MOVING, 1.0 * BAR, BLUE), box).template.alpha == box).all()
+def test_an_opaque_oval_leaves_the_corners_of_its_box() -> None:
+    (oval,) = SHAPES["oval"]
+    alpha = estimate(over(MOVING, 1.0 * oval, BLUE), rough(oval)).template.alpha
+    assert (alpha[dilate(oval, 1)] == 1).all()
+    assert alpha[rough(oval) & ~dilate(oval, 5)].mean() < 0.2
+
+
+def test_a_panel_with_a_shadow_hides_all_of_its_box() -> None:
+    shaded = over(MOVING, 0.6 * cv2.GaussianBlur(dilate(BAR, 3).astype(np.float32), (0, 0), 3), BLACK)
+    assert (estimate(over(shaded, 0.7 * BAR, WHITE), rough(BAR)).template.alpha == rough(BAR)).all()
 
 
 def test_room_that_a_box_leaves_at_one_side_is_inpainted() -> None:

@@ -33,7 +33,7 @@ def fuse(
         return pixels, np.zeros_like(deviation)
     change, weight = frame_by_frame(_change, pixels, unblended, deviation, both)
     interpolate_in_place(change, where & ~both)
-    return np.clip(pixels + change, 0, 1), weight
+    return pixels + change, weight
 
 
 def _change(

@@ -50,6 +50,11 @@ class PlacedMark:
         alpha = self.template.alpha
         return min(1.0, float(np.quantile(alpha[alpha >= alpha.max() / 2], 0.75) * self.strength.max()))
 
+    @property
+    def is_all_given(self) -> bool:
+        """Whether it changes every pixel that was masked."""
+        return bool(self.support[self.given].all())
+
     def during(self, run: slice) -> "PlacedMark":
         """The same mark in some of its frames, counted from its first one."""
         return replace(self, start=self.start + run.start, stop=self.start + run.stop, strength=self.strength[run])

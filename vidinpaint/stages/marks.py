@@ -88,15 +88,15 @@ def _estimate(frames: RegionFrames, exact: bool) -> list[PlacedMark]:
 
 
 def _panel_marks(frames: RegionFrames, found: EstimatedMark) -> list[PlacedMark]:
-    """One for each time in which a panel is un-blended, or is not there; at all other times the mask is inpainted."""
-    opacity = without_dips(found.opacity)
-    runs = steady_runs(opacity)
-    if (found.template.alpha[found.support] >= OPAQUE).all():
-        runs = [run for run in runs if not opacity[run].any()]
-    if not runs or changing_pixels(found, frames.given, frames.reader.info.turn).any():
+    """One for each time in which a panel is all there, or not at all; in between, the whole mask is inpainted."""
+    if changing_pixels(found, frames.given, frames.reader.info.turn).any():
         return []
-    whole = _placed(frames, found.template, found.support, opacity, found.confidence)
-    return [replace(whole, still=found.estimate.still).during(run) for run in runs]
+    opacity = without_dips(found.opacity)
+    whole = replace(_placed(frames, found.template, found.support, opacity, 1.0), still=found.estimate.still)
+    marks = [whole.during(run) for run in steady_runs(opacity)]
+    if (found.template.alpha[found.support] >= OPAQUE).all():
+        marks = [replace(mark, confidence=0.0) if mark.strength.any() else mark for mark in marks]
+    return [mark for mark in marks if mark.confidence or not mark.is_all_given]
 
 
 def _plain_mark(frames: RegionFrames, found: EstimatedMark, exact: bool) -> PlacedMark | None:
@@ -151,7 +151,7 @@ class MaskMarks:
             for mark in boxed
         ]
         masks = replaced(given_masks, pairs)
-        is_unexplained = any(not mark.confidence and mark.support[mark.given].all() for mark in boxed)
+        is_unexplained = any(not mark.confidence and mark.is_all_given for mark in boxed)
         return masks.with_note(WHOLE_BOX) if is_unexplained else masks
 
 

@@ -13,7 +13,7 @@ from vidinpaint.numerics.channels import channel_max
 EDGE = 0.47  # of `Edges`: as far as they exceed it in the mean, a bar goes on
 CLEARER = 0.4  # weight of the clearer of top and bottom, which may be the side of a longer bar; 1 would be even
 ROWS = 12  # that are tried as top and bottom
-LOWEST, NARROWEST = 14, 64  # pixels; the network for mattes does well with smaller ones
+LOWEST, NARROWEST = 14, 80  # pixels; the network for mattes does well with smaller ones
 ROUNDINGS, SLANTS = (0.08, 0.14, 0.2, 0.28, 0.38, 0.5), (0.1, 0.18, 0.27, 0.36, 0.47, 0.6)  # of a bar's height
 UNUSUAL = 0.03  # by which the edges of an end that is not upright must be clearer
 SAMPLES = 32  # rows in which an end is looked at, at most
@@ -44,7 +44,7 @@ def _rows(mean: np.ndarray, level: np.ndarray, box: Box) -> list[int]:
 
 
 def _between(top: int, bottom: int, level: np.ndarray, upright: np.ndarray, box: Box) -> Panel | None:
-    """The best panel between two rows; None if its outline is not clear, or its ends are no edges."""
+    """The best panel between two rows; None if it is narrow, its outline is not clear, or its ends are no edges."""
     height, shapes, places = bottom - top, _end_shapes(bottom - top), box.x + np.arange(box.width + 1)
     rows = np.unique(np.linspace(1, height - 2, SAMPLES).astype(int))
     weaker, clearer = np.sort(level[[top, bottom]], axis=0)
@@ -57,12 +57,12 @@ def _between(top: int, bottom: int, level: np.ndarray, upright: np.ndarray, box:
         return own, own - inwards * sums[x[:, :2]].mean(1)
 
     (left, starts), (right, stops) = ends(1), ends(-1)
-    totals = np.maximum.accumulate(starts.max(0))[:-NARROWEST] + stops.max(0)[NARROWEST:]
-    stop = NARROWEST + int(totals.argmax())
-    start = int(starts.max(0)[: stop - NARROWEST + 1].argmax())
+    totals = np.maximum.accumulate(starts.max(0))[:-LOWEST] + stops.max(0)[LOWEST:]
+    stop = LOWEST + int(totals.argmax())
+    start = int(starts.max(0)[: stop - LOWEST + 1].argmax())
     first, last = starts[:, start].argmax(), stops[:, stop].argmax()
     score = float(totals.max() - 2 * (CLEAR - EDGE) * (stop - start + height))
-    if score <= 0 or left[first, start] + right[last, stop] < 0:
+    if score <= 0 or stop - start < NARROWEST or left[first, start] + right[last, stop] < 0:
         return None
     return Panel(top, places[start] + shapes[first], places[stop] - shapes[last], score)
 

@@ -11,7 +11,7 @@ import numpy as np
 
 from vidinpaint.marks.matte import mean_matte
 from vidinpaint.marks.panels.outline import find_panels
-from vidinpaint.marks.panels.tint import RIM, Tint, measure_tint
+from vidinpaint.marks.panels.tint import RIM, Tint, has_shadow, measure_tint
 from vidinpaint.marks.prediction import predict
 from vidinpaint.marks.statistics import statistics
 from vidinpaint.marks.template import Template
@@ -23,6 +23,7 @@ LEAST_SHARE = 0.25  # of a mask that panels cover
 IMPOSSIBLE = 0.08  # by which a pixel is darker, or brighter, than any picture behind the panel would make it
 SOLID, SEEN = 0.5, 0.05  # opacity of letters, or what they change, at least: what is fainter is mostly of the scene
 HALO = 1  # pixels around letters; with 2, the gaps between them close, and over a decibel is lost
+COLOURED = 0.1  # standard deviation between the channels of a panel's light; its chroma mixes twice as far
 ENCLOSED = 400  # pixels of what lies inside of letters and badges, at most
 SLOPPY = 8  # pixels by which the margins of a box may differ
 DEVIATION = np.float32(0.01)  # of the opacity
@@ -32,7 +33,7 @@ class PanelTemplates(NamedTuple):
     """Of one mark.
 
     bare  the panels alone: their outlines tell when the mark is there
-    safe  the same, but opaque wherever un-blending could leave a trace; in all of the box if it would gain nothing
+    safe  the same, but opaque wherever un-blending could leave a trace; in all of the box if it has a shadow
     """
 
     bare: Template
@@ -54,8 +55,9 @@ def panel_templates(frames: np.ndarray, mask: np.ndarray) -> PanelTemplates | No
     alpha, colour, hidden = np.zeros(mask.shape, np.float32), mean.copy(), _unexplained(mask, panels)
     for panel in panels:
         alpha[panel], colour[panel] = measure_tint(frames, panel, covered) or Tint(1, mean[panel])
-        hidden |= (alpha == 1) | (dilate(panel, RIM) & dilate(~panel, RIM))
-    opaque = mask if hidden[covered].all() else hidden | _written(frames, alpha * ~hidden, colour, hidden, mask)
+        hidden |= dilate(panel, RIM) & dilate(~panel, RIM)
+    hidden |= dilate(alpha == 1, RIM + 1)
+    opaque = mask if has_shadow(frames, covered) else hidden | _written(frames, alpha * ~hidden, colour, hidden, mask)
     safe = np.maximum(alpha, opaque) * mask
     return PanelTemplates(
         Template(alpha * mask, colour, DEVIATION * covered),
@@ -73,7 +75,8 @@ def _written(
     matte = mean_matte(statistics(without), mask)
     effect = channel_max(np.abs(without.mean(0) - matte.background))
     letters = matte.marked & ((matte.alpha > SOLID) | (effect > SEEN))
-    return dilate(without_pinholes(impossible, ENCLOSED) | letters, HALO)
+    written = without_pinholes(impossible, ENCLOSED) | letters
+    return dilate(written, HALO) | dilate(written & (alpha * colour.std(2) > COLOURED), 2 * HALO)
 
 
 def _unexplained(mask: np.ndarray, panels: list[np.ndarray]) -> np.ndarray:

@@ -33,17 +33,15 @@ class Tint(NamedTuple):
 
 
 def measure_tint(frames: np.ndarray, panel: np.ndarray, covered: np.ndarray) -> Tint | None:
-    """None if the panel hides too much, is uneven, is not in all frames, casts a shadow, or lies between others.
+    """None if the panel hides too much, is uneven, is not in all frames, or lies between others.
 
     frames   float32 (T, h, w, 3), RGB in [0, 1]
     panel    bool (h, w), True = on it
     covered  bool (h, w), True = on it or on another one
     """
-    outside = ~dilate(covered, RIM)
-    marked, clean = both_sides(frames, ~dilate(~panel, RIM), outside, RIM + 1)
-    near, far = both_sides(frames, outside & dilate(covered, 2 * RIM), ~dilate(covered, 4 * RIM), 2 * RIM)
-    is_beset = marked.shape[1] < panel.any(0).sum()  # fewer than the two rows along half of a side
-    if is_beset or not near.size or _shade(near, far) > MAX_SHADE:
+    marked, clean = both_sides(frames, ~dilate(~panel, RIM), ~dilate(covered, RIM), RIM + 1)
+    near, far = _rings(frames, covered)
+    if marked.shape[1] < panel.any(0).sum() or not near.size:  # fewer than the two rows along half of a side
         return None
     step = -(-marked[..., 0].size // SAMPLES)
     slope, light = _line(marked.reshape(-1, 3)[::step], clean.reshape(-1, 3)[::step])
@@ -54,9 +52,16 @@ def measure_tint(frames: np.ndarray, panel: np.ndarray, covered: np.ndarray) -> 
     return Tint(1 - slope, light / np.float32(1 - slope))
 
 
-def _shade(near: np.ndarray, far: np.ndarray) -> float:
-    """The share of the light that the nearer of two rings lacks, both (t, n, 3)."""
-    return float(np.clip((far - near).mean((0, 2)) / (far.mean((0, 2)) + BLACK), -DARKEST, DARKEST).mean())
+def has_shadow(frames: np.ndarray, covered: np.ndarray) -> bool:
+    """Whether the picture gets darker towards panels; the arguments are those of `measure_tint`."""
+    near, far = (ring.mean((0, 2)) for ring in _rings(frames, covered))
+    return bool(near.size and np.clip((far - near) / (far + BLACK), -DARKEST, DARKEST).mean() > MAX_SHADE)
+
+
+def _rings(frames: np.ndarray, covered: np.ndarray) -> list[np.ndarray]:
+    """As `both_sides`: the colours beside the panels, and a few pixels farther out."""
+    near = dilate(covered, 2 * RIM) & ~dilate(covered, RIM)
+    return both_sides(frames, near, ~dilate(covered, 4 * RIM), 2 * RIM)
 
 
 def _line(marked: np.ndarray, clean: np.ndarray) -> tuple[float, np.ndarray]:

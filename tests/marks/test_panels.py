@@ -9,7 +9,6 @@ from tests.scenes import pan, psnr
 from vidinpaint.core.window import Box
 from vidinpaint.marks.estimation import estimate
 from vidinpaint.marks.panels.outline import find_panels
-from vidinpaint.marks.panels.steady_runs import SETTLING, steady_runs, without_dips
 from vidinpaint.marks.panels.tint import measure_tint
 from vidinpaint.marks.template import Template
 from vidinpaint.marks.unblending import unblend
@@ -124,8 +123,3 @@ def test_room_that_a_box_leaves_at_one_side_is_inpainted() -> None:
     alpha = estimate(over(MOVING, 0.5 * (BAR & (X > 90)), BLACK), rough(BAR)).template.alpha
     assert (alpha[BAR & (X < 90)] == 1).all()
     assert alpha[BAR & (X > 100)].min() < 1
-
-
-def test_frames_beside_a_change_are_not_steady() -> None:
-    opacity = np.array([0] * 10 + [0.4, 0.8] + [1] * 10 + [0.7] * 3 + [1] * 5, np.float32)
-    assert steady_runs(without_dips(opacity)) == [slice(0, 10 - SETTLING), slice(12 + SETTLING, 30)]

@@ -8,7 +8,7 @@ from vidinpaint.core.window import Box
 from vidinpaint.marks.estimation import Estimate, estimate
 from vidinpaint.marks.opacity_over_time import Read, follow_opacity, opacity_factors, settled, steadied
 from vidinpaint.marks.template import Template
-from vidinpaint.numerics.morphology import bounding_box
+from vidinpaint.numerics.morphology import bounding_box, dilate
 
 MARGIN = 24
 """Pixels of background around the mask that help: at twice the distance its texture says little about the mark's."""
@@ -17,6 +17,7 @@ FRAMES = 64
 _VALUES = 2**24  # of all frames that are looked at: bounds the memory, at about eight times 64 MiB
 _MIN_FRAMES = 8
 _LEAST_FACTOR = 0.5  # of a template's edges: if frames show less, that is no error of the measurement
+_BESIDE = 3  # frames beside those, in which a mark only seems to be all there
 _FADED = 0.85  # of the usual opacity: such frames are left out
 
 
@@ -93,9 +94,10 @@ def _measured(frames: np.ndarray, found: Estimate, used: np.ndarray) -> tuple[np
 
 
 def _not_faded(factors: np.ndarray) -> np.ndarray:
-    """bool (n,): the frames that show the mark as most do; all, if none does."""
+    """bool (n,): the frames that show the mark as most do, if possible not beside others; all, if none does."""
     full = factors > _FADED
-    return full if full.any() else np.ones_like(full)
+    inner = ~dilate(~full[None], _BESIDE, "square")[0]
+    return inner if inner.sum() >= _MIN_FRAMES else full if full.any() else np.ones_like(full)
 
 
 def choose_frames(shots: tuple[tuple[int, int], ...], length: int, count: int) -> list[int]:

@@ -13,7 +13,7 @@ _KINDS = {"float32": np.float32, "bool": np.bool_}
 
 
 def to_json(marks: Marks) -> list[dict[str, Any]]:
-    """Every mark, as values of JSON."""
+    """Every mark, as values of JSON; a later phase of the same mark is without its pixels."""
     return [
         {
             "x": mark.x,
@@ -24,28 +24,35 @@ def to_json(marks: Marks) -> list[dict[str, Any]]:
             "known": mark.known,
             "still": mark.still,
             "strength": _packed(mark.strength),
-            "support": _packed(mark.support),
-            "given": _packed(mark.given),
-            "alpha": _packed(mark.template.alpha),
-            "colour": _packed(mark.template.colour),
-            "deviation": _packed(mark.template.deviation),
-            "means": mark.template.means and [_packed(part) for part in mark.template.means],
+            **({} if before and before.template is mark.template else _pixels_of(mark)),
         }
-        for mark in marks.placed
+        for before, mark in zip((None, *marks.placed), marks.placed)
     ]
 
 
 def from_json(values: list[dict[str, Any]]) -> Marks:
     """What `to_json` wrote. Raises ValueError, TypeError or KeyError for anything else."""
-    placed = []
+    placed: list[PlacedMark] = []
     for one in values:
-        names = ("alpha", "colour", "deviation", "support", "given", "strength")
-        alpha, colour, deviation, support, given, strength = (_unpacked(one[name]) for name in names)
-        template = Template(alpha, colour, deviation, one["means"] and Means(*map(_unpacked, one["means"])))
+        if "alpha" in one or not placed:
+            names = ("alpha", "colour", "deviation", "support", "given")
+            alpha, colour, deviation, support, given = (_unpacked(one[name]) for name in names)
+            template = Template(alpha, colour, deviation, one["means"] and Means(*map(_unpacked, one["means"])))
         place = one["x"], one["y"], one["start"], one["stop"]
         kind = one["confidence"], one["known"], one["still"]
-        placed.append(PlacedMark(template, support, given, *place, strength, *kind))
+        placed.append(PlacedMark(template, support, given, *place, _unpacked(one["strength"]), *kind))
     return Marks(tuple(placed))
+
+
+def _pixels_of(mark: PlacedMark) -> dict[str, Any]:
+    return {
+        "support": _packed(mark.support),
+        "given": _packed(mark.given),
+        "alpha": _packed(mark.template.alpha),
+        "colour": _packed(mark.template.colour),
+        "deviation": _packed(mark.template.deviation),
+        "means": mark.template.means and [_packed(part) for part in mark.template.means],
+    }
 
 
 def _packed(array: np.ndarray) -> list[Any]:

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Sequence
 
+import cv2
 import numpy as np
 
 from vidinpaint.marks.prediction import predict
@@ -21,9 +22,11 @@ _MOST = 1.5  # factor: a mark in a clip is not much more opaque than in most of 
 _FULL = 0.12  # factors this near to 1 are 1: texture makes such errors
 _SURE = 3.0  # standard deviations from 1 that a factor is believed from
 _ALIKE = 16.0  # gradients of texture that go together: a patch of 4 x 4
-_TINT = 0.2  # of what a mark changes of the colour: the error of what it changes of the brightness
+_TINT = 0.1  # relative error of what a mark changes of the colour
+_CHROMA = 1.5  # pixels: sigma beyond which it hardly matters that chroma has half the resolution
 _ABSENT = 0.15  # smaller factors are 0
 _CHANGE = 0.2  # of the factor between two frames that are looked at: the frames between are looked at, too
+_BRIEF = 24  # frames between those that are looked at, at most, of a mark that comes and goes
 _FADE = 0.05  # of the factor, in a frame: a mark fades within about 20 frames
 _NEAR = 6  # frames: those farther away tell nothing more
 _BATCH = 2**23  # values of frames that are held at once, 32 MiB
@@ -53,9 +56,7 @@ def told_by(
 def _factor(frame: np.ndarray, template: Template, support: np.ndarray) -> tuple[float, float]:
     expected = predict(frame[None], support)[0]
     change = template.alpha[..., None] * (template.colour - expected)
-    effect = change @ LUMA
-    found = (frame - expected) @ LUMA
-    slopes, observed = (np.concatenate([part.ravel() for part in np.gradient(field)]) for field in (effect, found))
+    slopes, observed = _gradients(change), _gradients(frame - expected)
     edges = np.abs(slopes) > _EDGE
     if not edges.any():
         return 1.0, float(_MOST)
@@ -68,10 +69,17 @@ def _factor(frame: np.ndarray, template: Template, support: np.ndarray) -> tuple
         scale = _TUNING * _MAD * float(np.median(errors)) + 1e-6
         weights = np.minimum(1, scale / np.maximum(errors, 1e-6))
     sampling = np.mean(weights * errors**2) * _ALIKE / np.sum(weights * slopes**2)
-    tint = np.mean((change[support] - effect[support, None]) ** 2)
-    systematic = (NOISE**2 + _TINT**2 * tint) / np.mean(effect[support] ** 2)
+    tint = np.mean(change[support].var(1))
+    systematic = (NOISE**2 + _TINT**2 * tint) / np.mean(change[support] ** 2)
     deviation = np.sqrt(sampling + systematic)
     return float(np.clip(factor, 0, _MOST)), float(deviation)
+
+
+def _gradients(picture: np.ndarray) -> np.ndarray:
+    """float32 (n,), of a picture (h, w, 3): those of the luma, and of the chroma as soft as clips store it."""
+    luma = (picture @ LUMA)[..., None]
+    chroma = cv2.GaussianBlur(picture[..., ::2] - luma, (0, 0), _CHROMA)
+    return np.ravel(np.gradient(np.dstack([luma, chroma]), axis=(0, 1)))
 
 
 def settled(factors: np.ndarray, deviations: np.ndarray) -> np.ndarray:
@@ -104,6 +112,7 @@ def follow_opacity(
     known   the factors of some frames and their deviations, at least one
     length  frames of the clip
 
+    Once a frame lacks the mark, one is looked at about every second.
     Between frames that are looked at factors are interpolated; before the first and after the last one they stay.
     """
     known = dict(known)
@@ -113,6 +122,7 @@ def follow_opacity(
         factors, deviations = np.array([known[frame] for frame in at.tolist()]).T
         factors = settled(*steadied(at, factors, deviations))
         changes = (np.diff(at) > 1) & (np.abs(np.diff(factors)) > _CHANGE)
+        changes |= (np.diff(at) > _BRIEF) & (factors == 0).any()
         between = ((at[1:] + at[:-1]) // 2)[changes].tolist()
         if not between:
             break

@@ -58,6 +58,7 @@ def _region(masks: Masks, box: Box, start: int, stop: int) -> Region | None:
 def replaced(masks: Masks, pairs: Sequence[tuple[Region, Region]]) -> Masks:
     """The masks with the second region of each pair in place of the first; both have the same frames."""
     edges = [edge for old, _ in pairs for edge in (old.start, old.stop)]
+    distinct: dict[bytes, np.ndarray] = {}  # a mark that often comes and goes would take a frame's memory each time
 
     def edit(start: int, stop: int, values: np.ndarray) -> np.ndarray:
         result = values.copy()
@@ -66,6 +67,6 @@ def replaced(masks: Masks, pairs: Sequence[tuple[Region, Region]]) -> Masks:
             result[..., *old.box.slices] &= ~old.mask
         for _, new in shown:
             result[..., *new.box.slices] |= new.mask
-        return result
+        return distinct.setdefault(np.packbits(result).tobytes(), result) if result.ndim == 2 else result
 
     return masks.edited(edges, edit)

@@ -21,7 +21,7 @@ HINT = (
 
 def estimated_marks(evidence: Evidence) -> Markup:
     """The section with a picture of each mark; nothing where there are none."""
-    placed = [mark for mark in evidence.marks.placed if mark.confidence]
+    placed = [mark for mark in evidence.marks.placed if mark.confidence and mark.strength.any()]
     if not placed:
         return Markup()
     figures = [_figure(mark, evidence.info.turn) for mark in placed[:MAX_MARKS]]

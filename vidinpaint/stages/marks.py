@@ -13,7 +13,7 @@ from vidinpaint.detection.detection import Detections
 from vidinpaint.detection.text.changing_mark import changing_pixels
 from vidinpaint.marks.estimated_mark import EstimatedMark, estimate_mark
 from vidinpaint.marks.known_mark import place_mark
-from vidinpaint.marks.panels.steady_runs import steady_runs, without_dips
+from vidinpaint.marks.phases import phases, without_dips
 from vidinpaint.marks.placed import Marks, PlacedMark
 from vidinpaint.marks.remaining_outline import missed_parts
 from vidinpaint.marks.template import Template
@@ -84,7 +84,15 @@ def _estimate(frames: RegionFrames, exact: bool) -> list[PlacedMark]:
     if found.estimate.panel:
         return _panel_marks(frames, found)
     mark = _plain_mark(frames, found, exact)
-    return [mark] if mark else []
+    return _by_phases(mark) if mark else []
+
+
+def _by_phases(mark: PlacedMark) -> list[PlacedMark]:
+    """A mark in pieces; while it comes and goes, a template leaves traces, and its pixels are inpainted."""
+    if not mark.confidence:
+        return [mark]
+    pieces = ((mark.during(run), is_steady) for run, is_steady in phases(mark.strength))
+    return [piece if is_steady else replace(piece, confidence=0.0) for piece, is_steady in pieces]
 
 
 def _panel_marks(frames: RegionFrames, found: EstimatedMark) -> list[PlacedMark]:
@@ -93,7 +101,7 @@ def _panel_marks(frames: RegionFrames, found: EstimatedMark) -> list[PlacedMark]
         return []
     opacity = without_dips(found.opacity)
     whole = replace(_placed(frames, found.template, found.support, opacity, 1.0), still=found.estimate.still)
-    marks = [whole.during(run) for run in steady_runs(opacity)]
+    marks = [whole.during(run) for run, is_steady in phases(opacity) if is_steady]
     if (found.template.alpha[found.support] >= OPAQUE).all():
         marks = [replace(mark, confidence=0.0) if mark.strength.any() else mark for mark in marks]
     return [mark for mark in marks if mark.confidence or not mark.is_all_given]

@@ -28,7 +28,7 @@ from vidinpaint.execution.jobs.scheduler import Scheduler
 from vidinpaint.execution.jobs.worker import Task
 from vidinpaint.execution.jobs.worker_options import WorkerOptions, open_pool
 
-WINDOWS = 6
+WINDOWS = 12
 """Of each of the three clips: enough that some are left when a worker, a node or the driver ends."""
 
 
@@ -155,7 +155,9 @@ def stored_windows(out: Path) -> int:
 
 def test_a_node_that_is_lost(cluster: Cluster, source: Path, undisturbed: Path, tmp_path: Path) -> None:
     running = start(cluster, source, tmp_path / "out", workers=3)
-    inpainted(tmp_path / "out", 3)
+    done = inpainted(tmp_path / "out", 3)
+    while len({event["by"] for event in done}) < 3:  # a worker that has no task yet would not be missed
+        done = inpainted(tmp_path / "out", len(done) + 1)
     cluster.remove_node(cluster.list_all_nodes()[-1], allow_graceful=False)
     _, shown = running.communicate(timeout=120)
     if running.returncode == 0:

@@ -23,6 +23,7 @@ def to_json(marks: Marks) -> list[dict[str, Any]]:
             "confidence": mark.confidence,
             "known": mark.known,
             "still": mark.still,
+            "on_panel": mark.on_panel,
             "strength": _packed(mark.strength),
             **({} if before and before.template is mark.template else _pixels_of(mark)),
         }
@@ -39,7 +40,7 @@ def from_json(values: list[dict[str, Any]]) -> Marks:
             alpha, colour, deviation, support, given = (_unpacked(one[name]) for name in names)
             template = Template(alpha, colour, deviation, one["means"] and Means(*map(_unpacked, one["means"])))
         place = one["x"], one["y"], one["start"], one["stop"]
-        kind = one["confidence"], one["known"], one["still"]
+        kind = one["confidence"], one["known"], one["still"], one["on_panel"]
         placed.append(PlacedMark(template, support, given, *place, _unpacked(one["strength"]), *kind))
     return Marks(tuple(placed))
 

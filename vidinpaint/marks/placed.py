@@ -19,6 +19,7 @@ class PlacedMark:
     confidence  0 to 1: see `estimation.Estimate`; 0 if no template fits: then its pixels are inpainted
     known      whether the template was given, and not estimated from these frames. Default: False
     still      whether nothing moves behind it. Default: False
+    on_panel   whether its template is that of a panel: then all that is opaque is inpainted. Default: False
     strength   float32 (stop - start,): factor by which the template's opacity is multiplied in each frame, 0 or more
     """
 
@@ -33,6 +34,7 @@ class PlacedMark:
     confidence: float
     known: bool = False
     still: bool = False
+    on_panel: bool = False
 
     def __post_init__(self) -> None:
         if not 0 <= self.start < self.stop or self.strength.shape != (self.stop - self.start,):

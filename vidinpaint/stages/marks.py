@@ -100,7 +100,8 @@ def _panel_marks(frames: RegionFrames, found: EstimatedMark) -> list[PlacedMark]
     if changing_pixels(found, frames.given, frames.reader.info.turn).any():
         return []
     opacity = without_dips(found.opacity)
-    whole = replace(_placed(frames, found.template, found.support, opacity, 1.0), still=found.estimate.still)
+    whole = _placed(frames, found.template, found.support, opacity, 1.0)
+    whole = replace(whole, still=found.estimate.still, on_panel=True)
     marks = [whole.during(run) for run, is_steady in phases(opacity) if is_steady]
     if (found.template.alpha[found.support] >= OPAQUE).all():
         marks = [replace(mark, confidence=0.0) if mark.strength.any() else mark for mark in marks]

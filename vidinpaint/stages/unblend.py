@@ -14,7 +14,7 @@ from vidinpaint.flow.dis import Dis
 from vidinpaint.marks.fusion import fuse
 from vidinpaint.marks.placed import Marks, PlacedMark
 from vidinpaint.marks.restoration import restore
-from vidinpaint.marks.unblending import opaque_part, unblend
+from vidinpaint.marks.unblending import OPAQUE, opaque_part, unblend
 from vidinpaint.numerics.channels import pixels_where
 from vidinpaint.propagation.exposure import Levels
 from vidinpaint.video.pixels.colour import rgb_from_planes
@@ -69,7 +69,8 @@ def _unblend_one(pixels: np.ndarray, deviation: np.ndarray, mark: PlacedMark, cr
     found, uncertainty = unblend(pixels[region], template, strength, subsampled=subsampled)
     masked = np.isinf(deviation[region]) & mark.given[part.slices]  # beside it may be another part of the logo
     found, uncertainty = pixels_where(masked, found, pixels[region]), np.where(masked, uncertainty, deviation[region])
-    told = masked & ~(np.isinf(uncertainty) & opaque_part(template))
+    opaque = template.alpha >= OPAQUE if mark.on_panel else opaque_part(template)  # restored, its letters would show
+    told = masked & ~(np.isinf(uncertainty) & opaque)
     find_flow = None if mark.still else Dis(sparse=True).estimate
     found, uncertainty = restore(pixels[region], found, uncertainty, template, find_flow)
     pixels[region] = pixels_where(told, found, pixels[region])

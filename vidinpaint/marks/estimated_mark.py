@@ -97,7 +97,9 @@ def _not_faded(factors: np.ndarray) -> np.ndarray:
     """bool (n,): the frames that show the mark as most do, if possible not beside others; all, if none does."""
     full = factors > _FADED
     inner = ~dilate(~full[None], _BESIDE, "square")[0]
-    return inner if inner.sum() >= _MIN_FRAMES else full if full.any() else np.ones_like(full)
+    if inner.sum() >= _MIN_FRAMES:
+        return inner
+    return full if full.any() else np.ones_like(full)
 
 
 def choose_frames(shots: tuple[tuple[int, int], ...], length: int, count: int) -> list[int]:

@@ -52,10 +52,11 @@ def estimate(frames: np.ndarray, mask: np.ndarray) -> Estimate:
     if box is None or mask.all():
         return nothing(mask.shape)
     distinct, still = variety(frames, mask)
-    if panel := panel_templates(frames, mask):
+    reach = box.expanded(_ROOM, _ROOM, *mask.shape[::-1])
+    if panel := panel_templates(frames, mask, reach):
         return Estimate(panel.safe, panel.safe.alpha > 0, 1.0, still, panel.bare)
     frames, allowed = frames[distinct], np.zeros_like(mask)
-    allowed[box.expanded(_ROOM, _ROOM, *mask.shape[::-1]).slices] = True
+    allowed[reach.slices] = True
     matte = matte_of_any_size(frames, allowed)
     mean, marked = frames.mean(0), matte.marked & mask
     marked |= mask & (matte.changed > POSSIBLE) & dilate(marked & (matte.alpha > _SOLID), _NEAR)

@@ -9,6 +9,7 @@ from typing import NamedTuple
 import cv2
 import numpy as np
 
+from vidinpaint.core.window import Box
 from vidinpaint.marks.matte import mean_matte
 from vidinpaint.marks.panels.outline import find_panels
 from vidinpaint.marks.panels.tint import RIM, Tint, has_shadow, measure_tint
@@ -18,7 +19,6 @@ from vidinpaint.marks.template import Template
 from vidinpaint.numerics.channels import channel_max, pixels_where
 from vidinpaint.numerics.morphology import bounding_box, dilate, without_pinholes
 
-ROOM = 4  # pixels around a mask, to which its panels may reach
 LEAST_SHARE = 0.25  # of a mask that panels cover
 IMPOSSIBLE = 0.08  # by which a pixel is darker, or brighter, than any picture behind the panel would make it
 SOLID, SEEN = 0.5, 0.05  # opacity of letters, or what they change, at least: what is fainter is mostly of the scene
@@ -40,15 +40,15 @@ class PanelTemplates(NamedTuple):
     safe: Template
 
 
-def panel_templates(frames: np.ndarray, mask: np.ndarray) -> PanelTemplates | None:
+def panel_templates(frames: np.ndarray, mask: np.ndarray, reach: Box) -> PanelTemplates | None:
     """The mark in a rough box; None if it has no panel.
 
     frames  float32 (T, h, w, 3): RGB in [0, 1], with some pixels of background around the mask
     mask    bool (h, w), True = may be changed by the mark; not empty
+    reach   the box in which panels are looked for
     """
-    mean, box = frames.mean(0), bounding_box(mask)
-    assert box is not None
-    panels = [one.mask(*mask.shape) for one in find_panels(mean, box.expanded(ROOM, ROOM, *mask.shape[::-1]))]
+    mean = frames.mean(0)
+    panels = [one.mask(*mask.shape) for one in find_panels(mean, reach)]
     covered = np.any([*panels, np.zeros_like(mask)], axis=0)
     if (covered & mask).sum() < LEAST_SHARE * mask.sum():
         return None

@@ -1,8 +1,8 @@
 """`measure_tint`: the opacity and the colour of a panel, by the pixels on both sides of its outline.
 
 These show about the same background B, so that those inside are (1 - a) B + a C. Both sides are noisy alike: the error
-of that line is measured as in a reduced major axis regression, which does not flatten it as least squares would. How
-well it can fit at all is told by two rings beside the panel.
+of that line is measured as in a reduced major axis regression, which does not flatten it as least squares would. The
+error that is tolerated grows with the picture's texture, measured at two distances outside the panel.
 """
 
 from typing import NamedTuple

@@ -1,6 +1,7 @@
 """Reading files: every frame exactly once, in any order, and a one-line error if that is not possible."""
 
 import re
+import weakref
 from dataclasses import replace
 from fractions import Fraction
 from pathlib import Path
@@ -43,6 +44,17 @@ CLIPS = {
     "intra.mkv": Recipe(pts=LONG, codec="ffv1", options={}),
     "packed.avi": Recipe(pts=range(60), base=Fraction(1, 25), codec="mpeg4", options={"bf": "2", "g": "12"}),
 }  # fmt: skip
+
+
+def test_the_last_window_is_freed_before_the_next_is_decoded(tmp_path, monkeypatch):
+    write(tmp_path / "plain.mp4", CLIPS["plain.mp4"])
+    with open_reader(tmp_path / "plain.mp4") as reader:
+        pts, frame_at, freed = scan(reader), reader._frame_at, []
+        old = weakref.ref(reader.read(pts, 0, 20).planes[0])
+        assert old() is not None
+        monkeypatch.setattr(reader, "_frame_at", lambda stamp: freed.append(old() is None) or frame_at(stamp))
+        reader.read(pts, 15, 30)
+    assert freed == [True] * 10
 
 
 @pytest.mark.parametrize("name", CLIPS)

@@ -200,27 +200,29 @@ class FileReader:
 
     def read(self, pts: np.ndarray, start: int, stop: int) -> Clip:
         """Frames start:stop, found by their time stamps alone."""
-        last = self._last
-        if last is not None and last.first <= start and stop <= last.first + len(last):
-            return last.cut(start, stop)
+        if self._last is not None and self._last.first <= start and stop <= self._last.first + len(self._last):
+            return self._last.cut(start, stop)
         window_pts = np.asarray(pts[start:stop], np.int64)
         format, shape = self.info.format, (self.info.height, self.info.width)
         planes = tuple(
             np.empty((len(window_pts), *format.plane_shape(index, *shape)), format.dtype)
             for index in range(format.colour_planes + format.alpha)
         )
-        done = 0
-        if last is not None and last.first <= start < last.first + len(last):
-            overlap = last.cut(start, last.first + len(last))
-            done = len(overlap)
-            for plane, old in zip(planes, overlap.planes):
-                plane[:done] = old
-        self._last = None
-        for index in range(done, len(window_pts)):
+        for index in range(self._take_overlap(start, planes), len(window_pts)):
             for plane, new in zip(planes, self._planes(self._frame_at(int(window_pts[index])))):
                 plane[index] = new
         self._last = Clip(planes, format, self.info.colour, window_pts, self.info.time_base, start)
         return self._last
+
+    def _take_overlap(self, start: int, planes: tuple[np.ndarray, ...]) -> int:
+        """Copy the kept frames from `start` on and count them; all kept ones are freed before new ones take memory."""
+        last, self._last = self._last, None
+        if last is None or not last.first <= start < last.first + len(last):
+            return 0
+        overlap = last.cut(start, last.first + len(last))
+        for plane, old in zip(planes, overlap.planes):
+            plane[: len(overlap)] = old
+        return len(overlap)
 
     def _frame_at(self, pts: int) -> av.VideoFrame:
         """The frame with exactly this time stamp: by decoding on, by seeking, or by decoding from the start."""

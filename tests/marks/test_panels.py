@@ -95,6 +95,14 @@ def test_what_cannot_be_un_blended_has_no_tint() -> None:
     assert measure_tint(over(plain, 1.0 * BAR, (0.045, 0.045, 0.045)), BAR, BAR) is None
 
 
+def test_a_thing_on_plain_ground_tells_a_dark_grey_panel_from_a_half_transparent_black_one() -> None:
+    scene = np.full_like(MOVING, 0.3)
+    scene[:, 60:, 100:130] = 0.9, 0.1, 0.4
+    noise = np.random.default_rng(0).normal(0, 0.01, scene.shape).astype(np.float32)
+    assert measure_tint(over(scene, 1.0 * BAR, (0.09, 0.09, 0.09)) + noise, BAR, BAR) is None
+    assert measure_tint(over(scene, 0.7 * BAR, BLACK) + noise, BAR, BAR)
+
+
 @pytest.mark.parametrize("ink", [1.0, 0.25], ids=["opaque", "faint"])
 def test_letters_count_as_opaque_and_the_rest_is_un_blended(ink: float) -> None:
     frames = over(over(MOVING, 0.5 * BAR, BLACK), ink * letters(), WHITE)

@@ -19,6 +19,8 @@ OPAQUE_BIAS = 0.03  # added to the slopes that errors are divided by, so that 0 
 DENSEST = 0.875  # opacity; at .85, un-blending still gained 2 dB
 DENSEST_UNSEEN, SHOWN = 0.79, 0.8
 """The same where the line leaves more than this share of the error of one colour: a plain picture fits any opacity."""
+THING, MIN_THINGS = 0.1, 0.02  # difference from the usual colour beside the outline; share of it that must have one
+HIDDEN = 0.3  # of the contrast that the line predicts for a thing behind the panel
 TOLERATED, TEXTURE = np.array([0.035, 0.055]), 1.2
 """Most `_errors` of un-blended pixels over a plain picture; and the factor of those between the rings that is added."""
 MAX_SHADE = 0.045  # share of the light that is missing beside a panel: with a shadow over .05, else mostly under .03
@@ -46,8 +48,9 @@ def measure_tint(frames: np.ndarray, panel: np.ndarray, covered: np.ndarray) -> 
     step = -(-marked[..., 0].size // SAMPLES)
     slope, light = _line(marked.reshape(-1, 3)[::step], clean.reshape(-1, 3)[::step])
     errors, of_opaque = _errors(marked - slope * clean - light), _errors(marked - np.median(marked, axis=(0, 1)))
-    densest = DENSEST if errors[0] < SHOWN * of_opaque[0] else DENSEST_UNSEEN
-    if 1 - slope > densest or (errors > slope * (TOLERATED + TEXTURE * _errors(near - far))).any():
+    is_shown = errors[0] < SHOWN * of_opaque[0]
+    is_dense = 1 - slope > DENSEST if is_shown else 1 - slope > DENSEST_UNSEEN or _hides_things(marked, clean, slope)
+    if is_dense or (errors > slope * (TOLERATED + TEXTURE * _errors(near - far))).any():
         return None
     return Tint(1 - slope, light / np.float32(1 - slope))
 
@@ -71,6 +74,14 @@ def _line(marked: np.ndarray, clean: np.ndarray) -> tuple[float, np.ndarray]:
     lights = np.clip(np.median(rests, axis=1, keepdims=True), 0, 1 - slopes)
     best = (_usual(rests - lights) / np.sqrt(slopes.ravel() + OPAQUE_BIAS)).argmin()
     return slopes[best].item(), lights[best, 0]
+
+
+def _hides_things(marked: np.ndarray, clean: np.ndarray, slope: float) -> bool:
+    """Whether what stands out of a plain picture ends at the outline; `_line` leaves so few pixels out of its fit."""
+    inner, outer = (side - np.median(side, axis=(0, 1)) for side in (marked, clean))
+    things = np.abs(outer).max(-1) > THING
+    slopes = (inner * outer)[things].sum(1) / np.square(outer[things]).sum(1)
+    return bool(things.mean() > MIN_THINGS and np.median(slopes) < HIDDEN * slope)
 
 
 def _errors(differences: np.ndarray) -> np.ndarray:

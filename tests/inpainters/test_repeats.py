@@ -41,6 +41,13 @@ def test_without_a_pattern_nothing_changes(picture: np.ndarray) -> None:
     assert np.array_equal(with_repeats(lambda: smooth, smooth, box()), smooth)
 
 
+def test_one_thing_that_recurs_on_plain_ground_is_no_pattern() -> None:
+    picture = np.random.default_rng(0).normal(0.3, 0.003, (HEIGHT, WIDTH, 3)).astype(np.float32)
+    picture[110:130, 125:145] = picture[110:130, 205:225] = 0.9
+    picture[86:92, 220:235] = 0.5
+    assert np.abs(with_repeats(lambda: picture, picture, box()) - picture)[:95].max() < 0.02
+
+
 @pytest.mark.parametrize("known", [0, 1, 30])
 def test_little_or_nothing_may_be_known(known: int) -> None:
     mask = np.ones((HEIGHT, WIDTH), bool)

@@ -153,9 +153,12 @@ def _error(view: _View, box: Box, affine: np.ndarray) -> np.ndarray:
     own, known = view.pattern[box.slices], (_moved(view.known, box, affine) > 0.99).astype(np.float32)
     ring = view.ring[box.slices] * known
     squares = np.dstack([(_moved(view.pattern, box, affine, cv2.INTER_CUBIC) - own) ** 2, own**2])
-    error, variance = cv2.split(push_pull(local_mean(squares, ring, NEARBY), ring > 0))
+    means = local_mean(squares, ring, NEARBY) + FLAT
+    # also as a quotient: one striking thing that fits says nothing of the plain ground beside it
+    quotients = np.minimum(means[..., 0] / means[..., 1], 1)
+    error, variance, quotient = cv2.split(push_pull(np.dstack([means, quotients]), ring > 0))
     unseen = np.minimum(1, 2 * cv2.GaussianBlur(1 - known, (0, 0), SEAM))
-    local = (error + FLAT) / (variance + FLAT) + LEAST + UNSEEN * unseen
+    local = np.maximum(error / variance, quotient) + LEAST + UNSEEN * unseen
     return np.asarray((1 - WHOLE) * local + WHOLE * np.minimum(local, 1)[view.ring[box.slices] > 0].mean())
 
 

@@ -1,59 +1,49 @@
-"""Examples for `train_curation.py`: what each method makes of a random mask in a photo or a frame.
+"""Examples for `train_curation.py`: pieces of photos whose masks `patchmatch` has inpainted.
 
     python benchmarks/curation_examples.py FOLDER [--shared ../shared] [--count 16000] [--seed 0] [--held-out]
 
-Files are float16 (16, 128, 128, 13): `vidinpaint.inpainters.curation.candidates`, and the truth. Otherwise as
-`mark_examples.py`.
+Files are float16 (16, 120, 120, 18): what the network is given, what it should return, the truth, and the unit of the
+first two. Otherwise as `guide_examples.py`.
 """
 
-import cv2
 import numpy as np
+from guide_examples import LETTERS, collage, letters, piece, read_photo, shape
 from mark_examples import TOGETHER, write_examples
-from text_scenes import Random, Sources, random_footage
+from text_scenes import Random, Sources
 
 from vidinpaint.core.window import Box
-from vidinpaint.inpainters.curation import candidates
-from vidinpaint.inpainters.exemplar.patchmatch import PatchMatch
-from vidinpaint.inpainters.interface import inpaint_array
-from vidinpaint.training.data.masks import object_shape
+from vidinpaint.inpainters.correction import network_input
+from vidinpaint.inpainters.exemplar.line_guide import corrected_lines, line_guide
+from vidinpaint.inpainters.exemplar.patchmatch import EXTRA_RADIUS, PatchMatch
 
-SIDE, KEPT = 224, Box(48, 48, 128, 128)  # of a picture, and the part that is stored
-SIZES = 20, 112  # pixels, of the sides of a mask
-OF_CLIPS = 0.25  # part of the pictures
-
-
-def picture(random: Random, found: Sources) -> np.ndarray:
-    """float32 (SIDE, SIDE, 3) in [0, 1]."""
-    if random.random() < OF_CLIPS:
-        whole = random_footage(random, found)[0]
-    else:
-        whole = cv2.imread(str(found.photos[random.integers(len(found.photos))]), cv2.IMREAD_COLOR_RGB)
-    height, width = whole.shape[:2]
-    side = round(min(height, width) * random.uniform(0.45, 1))
-    y, x = random.integers(height - side + 1), random.integers(width - side + 1)
-    square = cv2.resize(whole[y : y + side, x : x + side], (SIDE, SIDE), interpolation=cv2.INTER_AREA)
-    return square.astype(np.float32) / 255
+SIDE, KEPT = 168, Box(24, 24, 120, 120)  # of a picture, and the part that is stored
+LARGEST = 32, 56, 96  # pixels, of the shorter side of the masks in one picture
+MASKED, COLLAGES = (0.15, 0.3), 0.1  # as in `guide_examples.py`
 
 
 def random_mask(random: Random) -> np.ndarray:
-    """bool (SIDE, SIDE): a box, an ellipse or a shape in the middle."""
-    height, width = random.integers(*SIZES, 2).tolist()
-    ellipse = cv2.getStructuringElement(cv2.MORPH_ELLIPSE, (width, height))
-    shapes = True, ellipse, object_shape(random, height, width), ~object_shape(random, height, width) & ellipse
-    mask = np.zeros((SIDE, SIDE), bool)
-    mask[Box((SIDE - width) // 2, (SIDE - height) // 2, width, height).slices] = shapes[random.integers(len(shapes))]
+    """bool (SIDE, SIDE): text or shapes, in the part that is stored."""
+    draw, largest = (letters, LARGEST[0]) if random.random() < LETTERS else (shape, random.choice(LARGEST))
+    mask, enough = np.zeros((SIDE, SIDE), bool), random.uniform(*MASKED)
+    while mask[KEPT.slices].mean() < enough:
+        mask[KEPT.slices] |= draw(random, KEPT.height, KEPT.width, random.uniform(largest / 3, largest)) > 127
     return mask
 
 
-def example(random: Random, found: Sources) -> np.ndarray:
-    truth, mask = picture(random, found), random_mask(random)
-    patches = inpaint_array(PatchMatch(repeats=False), truth, mask)
-    return np.dstack([candidates(patches, mask), truth])[KEPT.slices]
+def example(random: Random, photos: list[np.ndarray]) -> np.ndarray:
+    truth, mask = (collage if random.random() < COLLAGES else piece)(random, photos, SIDE, SIDE), random_mask(random)
+    known = np.ascontiguousarray(truth * ~mask[..., None])
+    lines = corrected_lines(known, mask)
+    patches = PatchMatch().inpaint_guided(known, mask, line_guide(known, mask, lines), EXTRA_RADIUS).clip(0, 1)
+    truth, mask, lines, patches = (one[KEPT.slices] for one in (truth, mask, lines, patches))
+    given, unit = network_input(patches, lines, mask)
+    return np.dstack([given, (truth - patches) / unit, truth, np.full(mask.shape, unit)])
 
 
 def examples(random: Random, found: Sources) -> np.ndarray:
     """What one file holds."""
-    return np.array([example(random, found) for _ in range(TOGETHER)], np.float16)
+    photos = list(map(read_photo, found.photos))
+    return np.array([example(random, photos) for _ in range(TOGETHER)], np.float16)
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""`train`: the command line and the loop that `train_matte.py` and `train_restoration.py` share.
+"""`train`: the command line and the loop that the trainings of the networks in ONNX format share.
 
 What is written, and measured, is the average of the weights over the last steps. A run that is started again goes on
 from the checkpoint beside the result. Examples may be added while it runs.
@@ -52,7 +52,8 @@ class Muon(torch.optim.Optimizer):
             update = F.normalize(weights.grad.lerp(momentum, 0.95).flatten(), dim=0).view(len(weights), -1)
             for _ in range(5):
                 gram = update @ update.T
-                update = 3.4445 * update + (2.0315 * gram @ gram - 4.775 * gram) @ update
+                factor = torch.addmm(gram, gram, gram, beta=-4.775, alpha=2.0315)
+                update = torch.addmm(update, factor, update, beta=3.4445)
             weights.mul_(1 - 0.05 * rate).sub_(update.view(weights.shape), alpha=0.2 * rate * max(update.shape) ** 0.5)
 
 
@@ -77,10 +78,14 @@ def train(task: Task, usage: str) -> None:
     parser.add_argument("held_out", type=Path)
     parser.add_argument("--steps", type=int, default=task.steps)
     parser.add_argument("--result", type=Path, default=Path(f"build/{task.name}.onnx"))
+    parser.add_argument("--bfloat16", action="store_true", help="much faster where the processor has AMX")
+    parser.add_argument("--start", type=Path, help="the checkpoint of another training to begin with")
     options = parser.parse_args()
     torch.manual_seed(0)
     torch.set_flush_denormal(True)
     network = task.network().to(memory_format=torch.channels_last)
+    if options.start:
+        network.load_state_dict(torch.load(options.start, weights_only=True)[0])
     average = AveragedModel(network, multi_avg_fn=get_ema_multi_avg_fn(AVERAGED), use_buffers=True).eval()
     inner = [weights for part in network.hidden() for weights in part.parameters() if weights.ndim > 1]
     others = [weights for weights in network.parameters() if all(weights is not one for one in inner)]
@@ -92,12 +97,15 @@ def train(task: Task, usage: str) -> None:
         if step % EVERY == 0:
             examples = read(options.examples)
         network.zero_grad()
-        task.loss(network, examples, step).backward()
+        with torch.autocast("cpu", enabled=options.bfloat16):
+            loss = task.loss(network, examples, step)
+        loss.backward()
         nn.utils.clip_grad_norm_(network.parameters(), 3.0)
         rate = task.rate * min((step + 1) / WARM_UP, 1, (1 - step / options.steps) / COOLING)
         for optimiser in optimisers:
             optimiser.param_groups[0]["lr"] = rate
-            optimiser.step()
+            with torch.autocast("cpu", enabled=options.bfloat16):
+                optimiser.step()
         average.update_parameters(network)
         if (step + 1) % EVERY == 0:
             torch.save([part.state_dict() for part in kept], checkpoint)

@@ -1,14 +1,20 @@
 """Curation keeps texture that fits, takes lines where patches have lost them, and leaves known pixels alone."""
 
+import cv2
 import numpy as np
 
 from tests.scenes import psnr, texture
-from vidinpaint.inpainters.curation import curated
+from vidinpaint.inpainters import curation
+from vidinpaint.inpainters.exemplar.line_guide import corrected_lines
 from vidinpaint.stages.uses_inpainters import image_synthesis
 
 H, W = 90, 101
 MASK = np.zeros((H, W), bool)
 MASK[30:62, 36:66] = True
+
+
+def curated(picture: np.ndarray, mask: np.ndarray) -> np.ndarray:
+    return curation.curated(picture, mask, corrected_lines(picture * ~mask[..., None], mask))
 
 
 def test_an_edge_that_patches_have_lost_comes_back_in_part() -> None:
@@ -33,6 +39,14 @@ def test_texture_that_fits_keeps_its_contrast() -> None:
     assert 0.8 < kept / whole < 1.2
 
 
+def test_no_grid_is_drawn() -> None:
+    """A training that asks for contrast may get it in this way."""
+    picture = cv2.GaussianBlur(texture(H, W), (0, 0), 1)
+    change = (curated(picture, MASK) - picture)[MASK].mean(1)
+    y, x = np.nonzero(MASK)
+    assert max(abs((change * (-1) ** phase).mean()) for phase in (x, y, x + y)) < 0.75 / 255
+
+
 def test_masks_at_the_border_and_empty_ones() -> None:
     picture, corner = np.full((5, 7, 3), 0.4, np.float32), np.zeros((5, 7), bool)
     assert np.array_equal(curated(picture, corner), picture)
@@ -43,7 +57,7 @@ def test_masks_at_the_border_and_empty_ones() -> None:
 def test_only_patches_are_curated() -> None:
     picture = texture(H, W)
     for method, changed in (("patchmatch", True), ("telea", False)):
-        plain, weighed = (image_synthesis(method, {}, 1.0, curation)(picture, MASK) for curation in (False, True))
+        plain, weighed = (image_synthesis(method, {}, 1.0, on)(picture, MASK) for on in (False, True))
         assert (plain != weighed).any() == changed
 
 

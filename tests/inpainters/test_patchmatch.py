@@ -154,6 +154,16 @@ def test_a_bar_goes_on_through_a_mask_that_patches_alone_cannot_bridge() -> None
     assert psnr(inpaint_array(PatchMatch(), image, mask), image, mask) > 25  # without `lines`: 17
 
 
+def test_a_thing_that_ends_at_a_mask_on_plain_ground_gives_off_no_smoke() -> None:
+    image = np.random.default_rng(0).normal(0.3, 0.003, (200, 400, 3)).astype(np.float32)
+    image[130:142, 170:230], image[142:, 170:230] = (0.9, 0.1, 0.4), 0.1
+    mask = np.zeros((200, 400), bool)
+    mask[50:130, 50:350] = True
+    result = inpaint_array(PatchMatch(), image, mask)[mask]
+    redness = result[:, 0] - result[:, 1]
+    assert ((redness > 0.03) & (redness < 0.5)).sum() < 3000  # with one hold for the whole mask: 6800
+
+
 def test_rough_surfaces_stay_rough() -> None:
     image, mask = texture(140, 160, seed=4), box_mask(140, 160, 50, 60, 36)
 

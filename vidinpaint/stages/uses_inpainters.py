@@ -43,7 +43,7 @@ def detail_setting() -> Any:
 
 def curation_setting() -> Any:
     """The setting of every stage that curates patches."""
-    return setting(True, "Whether a small network weighs the result of patchmatch against lines, region by region.")
+    return setting(True, "Whether two small networks correct the lines that lead patchmatch, and its result.")
 
 
 def inpainter_classes(kind: type = object) -> dict[str, type]:

@@ -9,13 +9,19 @@ import cv2
 import numpy as np
 
 from vidinpaint.core.progress import progress_range
+from vidinpaint.inpainters.correction import correction
 from vidinpaint.inpainters.interface import inpaint_array
 from vidinpaint.inpainters.pde.coherence import Coherence
 from vidinpaint.inpainters.scales import Layer, downscaled, enlarged
+from vidinpaint.numerics.channels import pixels_where
+from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.morphology import distance_outside
+from vidinpaint.weights.catalogue import Weights
 
 THIN = 6.0  # pixels; depth of a mask across which patches see where lines go
 LINES_DEPTH, GUIDE_DEPTH = 52.0, 13.0  # pixels, of the mask where lines are followed, and in the guide; at most
+NETWORK_DEPTH = 16.0  # the same where the network corrects them
+GUIDE = Weights("guide", "guide", "guide.onnx", "our small network: corrects the lines that lead patches", bundled=True)
 
 
 class _Sketch(Coherence):
@@ -35,10 +41,22 @@ def along_lines(image: np.ndarray, mask: np.ndarray) -> np.ndarray:
         return enlarged(inpaint_array(_Sketch(), small.image, small.mask), whole)
 
 
+def corrected_lines(image: np.ndarray, mask: np.ndarray) -> np.ndarray:
+    """As `along_lines`, corrected by a network that has learned from photos which lines bend, end or come back.
+
+    Raises WeightsError if its file is damaged.
+    """
+    lines, small_mask = along_lines(image, mask), _no_deeper(Layer(image, mask), NETWORK_DEPTH).mask
+    small = cv2.resize(lines, small_mask.shape[::-1], interpolation=cv2.INTER_AREA)
+    change = correction(GUIDE, small, push_pull(small, ~small_mask), small_mask)
+    change = cv2.resize(change, mask.shape[::-1], interpolation=cv2.INTER_CUBIC)
+    return pixels_where(mask, np.clip(lines + change, 0, 1), image)
+
+
 def line_guide(image: np.ndarray, mask: np.ndarray, lines: np.ndarray | None = None) -> np.ndarray | None:
     """float32 (h, w, 3), at most half the size of the image; None for a thin mask, which needs no guide.
 
-    lines  what `along_lines` returns for image and mask. Default: made here
+    lines  what `along_lines` or `corrected_lines` returns for image and mask. Default: the first
     """
     if distance_outside(mask).max() <= THIN:
         return None

@@ -5,7 +5,7 @@ for differences of neighbours; the mask is inpainted according to the votes (`vo
 expectation maximisation, from a size at which the mask is shallow up to full size. Patches that touch the
 mask are never copied. Six things are essential:
 
-- Lines and edges are continued first (`straight_lines`, `coherence`), and that guess leads the first matches.
+- Lines and edges are continued first (`straight_lines`, `coherence`), and that guess leads the first size.
 - Plain patches and distant ones must fit better than others to be chosen (`handicap`).
 - Guessed pixels count less in comparisons the deeper they lie in the mask.
 - Differences are copied, so that patches adapt to the light at their destination. Where they fit badly, as between two
@@ -38,7 +38,7 @@ from vidinpaint.core.progress import report_progress
 from vidinpaint.core.settings import setting
 from vidinpaint.inpainters.curation import CURATION, curated
 from vidinpaint.inpainters.exemplar.handicap import handicap
-from vidinpaint.inpainters.exemplar.line_guide import along_lines, line_guide
+from vidinpaint.inpainters.exemplar.line_guide import GUIDE, corrected_lines, line_guide
 from vidinpaint.inpainters.exemplar.matching import (
     MAX_RADIUS,
     Search,
@@ -56,6 +56,7 @@ from vidinpaint.inpainters.interface import ImageInpainter
 from vidinpaint.inpainters.pde.harmonic import Harmonic
 from vidinpaint.inpainters.scales import Layer, enlarged
 from vidinpaint.numerics.laplace import push_pull
+from vidinpaint.numerics.local_mean import local_mean
 from vidinpaint.weights.catalogue import Learned, Weights
 
 log = logging.getLogger(__name__)
@@ -65,6 +66,8 @@ SPREAD = 8.0  # of the votes, in units of the 75th percentile of the distances; 
 LAST_SPREAD = 0.02  # of the last votes, for a sharp result
 HOLD = 0.03  # weight of a voted colour at full size; four times as much per coarser one reaches equally far
 MISFIT = 100.0  # distance of the matches below which it falls: a gradient in the sky would break into steps
+LOCAL_WEIGHT, LOCAL_REACH = 0.6, 4.0  # of the distances nearby, beside those of the whole mask; pixels (sigma)
+PULL = 0.25  # share of the way back to the guide after each round at its size; without, patches soon forget it
 ROUGHNESS_DECAY = 0.5  # factor of the roughness per coarser size
 EXTRA_ROUNDS = 2  # per coarser size
 EXTRA_SCANS = 2  # of matching per round and coarser size
@@ -82,11 +85,11 @@ class PatchMatch(ImageInpainter, Learned):
     repeats: bool = setting(True, "Whether periodic patterns, such as windows and tiles, are continued as a whole.")
     radius: int = setting(3, "Radius of the patches.", low=1, high=MAX_RADIUS, unit="pixels")
     rounds: int = setting(2, "Rounds of matching and voting at full size.", low=1, high=100)
-    coarsest_rounds: int = setting(8, "Rounds of matching and voting at the coarsest size.", low=1, high=1000)
+    coarsest_rounds: int = setting(6, "Rounds of matching and voting at the coarsest size.", low=1, high=1000)
     scans: int = setting(2, "Scans of matching per round.", low=1, high=100)
     seed: int = setting(0, "Seed of the random search.", low=0, high=1_000_000)
 
-    known_weights: ClassVar[tuple[Weights, ...]] = (CURATION,)  # see `curated`
+    known_weights: ClassVar[tuple[Weights, ...]] = (GUIDE, CURATION)  # see `CuratedPatches`
 
     def margin(self, height: int, width: int) -> int:
         return NEARBY + max(height, width)
@@ -123,7 +126,10 @@ class PatchMatch(ImageInpainter, Learned):
         layer, search = layers[depth], _search(layers[depth], larger if depth > 0 else radius, radius, trust)
         guess = push_pull(layer.image, ~layer.mask) if guide is None else _guess(guide, layer, depth)
         matches = random_matches(search, self._seed(depth))
-        guess, matches = self._rounds(layer, search, guess, matches, depth, self.coarsest_rounds, max(layer.shape))
+        pull = 0.0 if guide is None else PULL
+        guess, matches = self._rounds(
+            layer, search, guess, matches, depth, self.coarsest_rounds, max(layer.shape), pull
+        )
         while depth > 0:
             depth -= 1
             layer, coarser = layers[depth], search
@@ -137,16 +143,26 @@ class PatchMatch(ImageInpainter, Learned):
         return guess[..., :3]
 
     def _rounds(
-        self, layer: Layer, search: Search, guess: np.ndarray, matches: np.ndarray, depth: int, rounds: int, reach: int
+        self,
+        layer: Layer,
+        search: Search,
+        guess: np.ndarray,
+        matches: np.ndarray,
+        depth: int,
+        rounds: int,
+        reach: int,
+        pull: float = 0.0,
     ) -> tuple[np.ndarray, np.ndarray]:
-        """Rounds of matching and voting at one size: a better guess, and its matches."""
-        scans = self.scans + EXTRA_SCANS * depth
+        """Rounds of matching and voting at one size: a better guess, and its matches. pull: see PULL."""
+        first, scans = guess, self.scans + EXTRA_SCANS * depth
         with _useful_threads(search):
             for count in range(rounds):
                 before = matches
                 matches, distances = improve(search, guess, matches, scans, reach, self._seed(depth, 1 + count))
                 last = depth == 0 and count == rounds - 1
                 guess = _inpainted(layer, search, guess, matches, distances, depth, LAST_SPREAD if last else SPREAD)
+                if pull and not last:
+                    guess[layer.mask, :3] += pull * cv2.GaussianBlur(first - guess, (0, 0), 1)[layer.mask, :3]
                 # a coarser size has a quarter of the pixels
                 report_progress(0.25**depth * (0.25 + 0.75 * (1 + count) / rounds))
                 if depth > 0 and (matches != before).any(1).mean() < SETTLED:
@@ -160,7 +176,7 @@ class PatchMatch(ImageInpainter, Learned):
 
 @dataclass(frozen=True)
 class CuratedPatches(ImageInpainter):
-    """What a `PatchMatch` finds, `curated`; without repeats, which the network has not learned to weigh."""
+    """What a `PatchMatch` finds along `corrected_lines`, `curated`; without repeats, which the network has not seen."""
 
     method: PatchMatch
 
@@ -173,7 +189,7 @@ class CuratedPatches(ImageInpainter):
             image, mask = bridge_lines(image, mask)
         if not mask.any():
             return image
-        lines = along_lines(image, mask)
+        lines = corrected_lines(image, mask)
         guide = line_guide(image, mask, lines) if self.method.lines else None
         return curated(np.clip(self.method.inpaint_guided(image, mask, guide, EXTRA_RADIUS), 0, 1), mask, lines)
 
@@ -219,13 +235,27 @@ def _inpainted(
 ) -> np.ndarray:
     """The guess after a vote. Roughness is set as voted: unlike light, it does not continue across an edge."""
     scale = max(1.0, float(np.percentile(distances, 75)))  # at least one squared grey level
-    votes = vote(search, guess, layer.mask, matches, distances, spread * scale)
     result, near = guess.copy(), np.s_[search.y.min() : search.y.max() + 1, search.x.min() : search.x.max() + 1]
+    centres = search.entry[near] >= 0
+    misfit = np.maximum(scale, _local_misfit(distances, centres))
+    # where all fit badly, the last weights would all be the least one, and their mean a blur
+    relative = distances / (misfit[centres] if spread == LAST_SPREAD else scale)
+    votes = vote(search, guess, layer.mask, matches, relative, spread)
     votes = Votes(*(np.ascontiguousarray(each[near]) for each in votes))
-    hold = HOLD * 4**depth / (1 + (MISFIT / scale) ** 4)
+    hold = HOLD * 4**depth / (1 + np.square(np.square(MISFIT / misfit)))
     result[near] = relax_up_to_edges(guess[near], layer.mask[near], votes, hold)
     np.copyto(result[near][..., 3], votes.value[..., 3], where=layer.mask[near])
     return result
+
+
+def _local_misfit(distances: np.ndarray, centres: np.ndarray) -> np.ndarray:
+    """float32 (h, w): how badly patches fit around each pixel, by their distances (N,) at the centres bool (h, w).
+
+    On plain ground most fit well; a thing at the mask's border would give off smoke unless colours are held beside it.
+    """
+    placed = np.zeros(centres.shape, np.float32)
+    placed[centres] = LOCAL_WEIGHT * distances
+    return local_mean(placed, centres, LOCAL_REACH)
 
 
 @contextmanager

@@ -13,6 +13,7 @@ from typing import NamedTuple
 
 import cv2
 import numpy as np
+from numpy.typing import ArrayLike
 
 from vidinpaint.inpainters.exemplar.matching import CHANNELS, Search
 from vidinpaint.numerics.channels import channel_max
@@ -70,12 +71,12 @@ def relax(image: np.ndarray, mask: np.ndarray, votes: Votes) -> np.ndarray:
     return _relaxed(image, mask, votes, np.ones((*mask.shape, 2), np.float32), SCREEN, SWEEPS, OMEGA)
 
 
-def relax_up_to_edges(image: np.ndarray, mask: np.ndarray, votes: Votes, screen: float) -> np.ndarray:
+def relax_up_to_edges(image: np.ndarray, mask: np.ndarray, votes: Votes, screen: np.ndarray) -> np.ndarray:
     """As `relax`, but where the votes do not fit together, edges take up the error instead of the surfaces beside them.
 
     So a bright thing gets no halo, and a dark surface no glow (Tao, Johnson, Paris 2010, Error-tolerant Image
     Compositing). Fine texture would lose contrast as edges do, and is put back in a second, short step.
-    screen: as SCREEN, times the weaker tie of a pixel.
+    screen float32 (H, W): as SCREEN, times the weaker tie of a pixel.
     """
     sizes = np.dstack([channel_max(np.abs(differences[..., :3])) for differences in (votes.across, votes.down)])
     ties = np.square(EDGE / (EDGE + sizes))
@@ -85,17 +86,15 @@ def relax_up_to_edges(image: np.ndarray, mask: np.ndarray, votes: Votes, screen:
 
 
 def _relaxed(
-    image: np.ndarray, mask: np.ndarray, votes: Votes, ties: np.ndarray, screen: float, sweeps: int, omega: float
+    image: np.ndarray, mask: np.ndarray, votes: Votes, ties: np.ndarray, screen: ArrayLike, sweeps: int, omega: float
 ) -> np.ndarray:
     """ties float32 (H, W, 2): weights of the differences to the right and downwards."""
     if image.shape[2] < CHANNELS:  # a fourth channel fills a vector, and changes no other
         padded, *more = (cv2.cvtColor(each, cv2.COLOR_RGB2RGBA) for each in (image, *votes))
         return _relaxed(padded, mask, Votes(*more), ties, screen, sweeps, omega)[..., :3].copy()
     result, places = image.copy(), np.flatnonzero(mask)
-    equations = np.empty((len(places), 2, 4), np.float32)
-    _write_equations(
-        Votes(*map(np.ascontiguousarray, votes)), ties, places, np.float32(screen), np.float32(omega), equations
-    )
+    equations, screen = np.empty((len(places), 2, 4), np.float32), np.full(mask.shape, screen, np.float32)
+    _write_equations(Votes(*map(np.ascontiguousarray, votes)), ties, places, screen, np.float32(omega), equations)
     _relax(result.reshape(-1, CHANNELS), mask.shape[1], places, equations, sweeps, np.float32(omega))
     return result
 
@@ -140,7 +139,7 @@ def _write_equations(votes, ties, places, screen, omega, equations):  # type: ig
         y, x = divmod(place, width)
         up, left = ties[y - 1, x, 1] if y else none, ties[y, x - 1, 0] if x else none
         below, right = ties[y, x, 1] if y < height - 1 else none, ties[y, x, 0] if x < width - 1 else none
-        held = screen * min(ties[y, x, 0], ties[y, x, 1])
+        held = screen[y, x] * min(ties[y, x, 0], ties[y, x, 1])
         voted = held * _pixel(value, y, x) - below * _pixel(down, y, x) - right * _pixel(across, y, x)
         voted += up * _pixel(down, max(y - 1, 0), x) + left * _pixel(across, y, max(x - 1, 0))
         factor = omega / (held + up + left + below + right)

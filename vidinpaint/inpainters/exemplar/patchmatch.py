@@ -67,7 +67,6 @@ LAST_SPREAD = 0.02  # of the last votes, for a sharp result
 HOLD = 0.03  # weight of a voted colour at full size; four times as much per coarser one reaches equally far
 MISFIT = 100.0  # distance of the matches below which it falls: a gradient in the sky would break into steps
 LOCAL_WEIGHT, LOCAL_REACH = 0.6, 4.0  # of the distances nearby, beside those of the whole mask; pixels (sigma)
-PULL = 0.25  # share of the way back to the guide after each round at its size; without, patches soon forget it
 ROUGHNESS_DECAY = 0.5  # factor of the roughness per coarser size
 EXTRA_ROUNDS = 2  # per coarser size
 EXTRA_SCANS = 2  # of matching per round and coarser size
@@ -85,11 +84,12 @@ class PatchMatch(ImageInpainter, Learned):
     repeats: bool = setting(True, "Whether periodic patterns, such as windows and tiles, are continued as a whole.")
     radius: int = setting(3, "Radius of the patches.", low=1, high=MAX_RADIUS, unit="pixels")
     rounds: int = setting(2, "Rounds of matching and voting at full size.", low=1, high=100)
-    coarsest_rounds: int = setting(6, "Rounds of matching and voting at the coarsest size.", low=1, high=1000)
+    coarsest_rounds: int = setting(8, "Rounds of matching and voting at the coarsest size.", low=1, high=1000)
     scans: int = setting(2, "Scans of matching per round.", low=1, high=100)
     seed: int = setting(0, "Seed of the random search.", low=0, high=1_000_000)
 
     known_weights: ClassVar[tuple[Weights, ...]] = (GUIDE, CURATION)  # see `CuratedPatches`
+    pull: ClassVar[float] = 0.25  # share of the way back to the guide after each round at its size, or it is forgotten
 
     def margin(self, height: int, width: int) -> int:
         return NEARBY + max(height, width)
@@ -126,7 +126,7 @@ class PatchMatch(ImageInpainter, Learned):
         layer, search = layers[depth], _search(layers[depth], larger if depth > 0 else radius, radius, trust)
         guess = push_pull(layer.image, ~layer.mask) if guide is None else _guess(guide, layer, depth)
         matches = random_matches(search, self._seed(depth))
-        pull = 0.0 if guide is None else PULL
+        pull = 0.0 if guide is None else self.pull
         guess, matches = self._rounds(
             layer, search, guess, matches, depth, self.coarsest_rounds, max(layer.shape), pull
         )
@@ -153,7 +153,7 @@ class PatchMatch(ImageInpainter, Learned):
         reach: int,
         pull: float = 0.0,
     ) -> tuple[np.ndarray, np.ndarray]:
-        """Rounds of matching and voting at one size: a better guess, and its matches. pull: see PULL."""
+        """Rounds of matching and voting at one size: a better guess, and its matches. pull: towards the first guess."""
         first, scans = guess, self.scans + EXTRA_SCANS * depth
         with _useful_threads(search):
             for count in range(rounds):

@@ -29,6 +29,7 @@ class GuidedPatchMatch(PatchMatch):
     device: str = setting("auto", "Device of the network: auto, cpu, cuda, cuda:1 ...")
 
     known_weights: ClassVar[tuple[Weights, ...]] = ()  # those of `structure`; it is not curated
+    pull: ClassVar[float] = 0.0  # `structure` tints plain surfaces
 
     def unavailable_reason(self) -> str:
         """See `ImageInpainter`."""

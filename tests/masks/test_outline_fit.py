@@ -73,3 +73,12 @@ def test_masks_that_are_out_of_place_are_widened_by_that_much() -> None:
 
 def test_the_outline_of_imposed_masks_matches_nothing() -> None:
     assert outline_miss(list(pan(T, H, W, 1.0)), list(_ragged()[1])) is None
+
+
+@pytest.mark.parametrize(("dark", "is_outline"), [(np.s_[30:], False), (np.s_[30:60, 30:90], True)])
+def test_a_resting_mask_is_not_widened_for_a_line_along_one_side(dark: tuple[slice, ...], is_outline: bool) -> None:
+    picture, mask = 0.7 + 0.05 * texture(90, 120), np.zeros((90, 120), bool)
+    picture[dark] -= 0.5
+    mask[30:60, 30:90], frames = True, [cv2.GaussianBlur(picture, (0, 0), 1)]
+    assert fringe_width(frames, [mask])
+    assert outline_fit(frames, [mask], moving=False).follows == is_outline

@@ -69,12 +69,23 @@ class Border:
         distance = -self.distance if inside else self.distance
         bins = np.ceil(distance - 1.5).astype(int)
         counted = (distance > 0) & (bins < MAX_DISTANCE)
-        step_x, step_y = (step.reshape(-1, 3).compress(counted.ravel(), 0) for step in self.steps)
-        x, y = self.away_x[counted][:, None], self.away_y[counted][:, None]
-        across, along = channel_max(np.abs(step_x * x + step_y * y)), channel_max(np.abs(step_x * y - step_y * x))
+        across, along = self._changes(counted)
         both = across + along + NOISE
         values = across, along, across / both, along / both
         return np.stack([np.bincount(bins[counted], value, MAX_DISTANCE) for value in values])
+
+    def sides(self) -> np.ndarray:
+        """float64 (2, 4): left, right, above and below, the pixels beside the border, and their shares across it."""
+        beside = (self.distance > 0) & (self.distance < 1.5)
+        (across, along), x, y = self._changes(beside), self.away_x[beside], self.away_y[beside]
+        side = np.where(np.abs(x) > np.abs(y), x > 0, 2 + (y > 0))
+        return np.stack([np.bincount(side, None, 4), np.bincount(side, across / (across + along + NOISE), 4)])
+
+    def _changes(self, counted: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
+        """float32 (N,) each: gradients across and along the border at some pixels, bool (h, w)."""
+        step_x, step_y = (step.reshape(-1, 3).compress(counted.ravel(), 0) for step in self.steps)
+        x, y = self.away_x[counted][:, None], self.away_y[counted][:, None]
+        return channel_max(np.abs(step_x * x + step_y * y)), channel_max(np.abs(step_x * y - step_y * x))
 
     def mixture(self) -> np.ndarray:
         """float64 (2,), whose quotient is the mean share of the inner colour in the pixels beside the border."""

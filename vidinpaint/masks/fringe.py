@@ -18,6 +18,9 @@ MIN_MIXTURE = 0.14  # and at least this share of the inner colour in the pixel b
 MIN_ALL_AROUND = 1.55
 """The ratio of `MIN_EDGE` where all edges count alike: 1.6 to 3.7 around seven objects, wherever the other measures
 found a fringe; at most 1.54 around 160 imposed masks, of which these took five for outlines."""
+MIN_ACROSS = 0.45
+"""Share of the change that runs across the border on the second weakest side: at least .55 around 442 outlines, and at
+most .42 around 32 of 33 resting masks that seemed to have a fringe by chance."""
 MAX_FRAMES = 12  # frames that are measured
 
 
@@ -48,6 +51,16 @@ def mixes_across_border(frames: Frames, masks: Frames, block: int) -> bool:
     """Whether the second measure holds, as it does not around an area that was painted over; see `fringe_width`."""
     measured = summed(lambda border: (border.mixture(),), frames, masks, block)
     return bool(measured and measured[0][0] > MIN_MIXTURE * measured[0][1])
+
+
+def has_edge_on_most_sides(frames: Frames, masks: Frames) -> bool:
+    """Whether an edge runs along more than half of the sides of the masks; the arguments are those of `fringe_width`.
+
+    A line of the scene that runs along a resting mask does so in every frame, and on plain ground nothing outweighs it.
+    """
+    measured = summed(lambda border: (border.sides(),), frames, masks, 1)
+    pixels, across = measured[0] if measured else np.zeros((2, 4))
+    return bool(2 * np.count_nonzero(across > MIN_ACROSS * pixels) > np.count_nonzero(pixels))
 
 
 def _ratio(across: np.ndarray, along: np.ndarray) -> np.ndarray:

@@ -2,7 +2,7 @@
 
 from vidinpaint.masks.border import Frames
 from vidinpaint.masks.fit import MaskFit
-from vidinpaint.masks.fringe import fringe_width, mixes_across_border
+from vidinpaint.masks.fringe import fringe_width, has_edge_on_most_sides, mixes_across_border
 from vidinpaint.masks.margin import margin_width
 from vidinpaint.masks.matched_outline import outline_miss
 
@@ -25,7 +25,8 @@ def outline_fit(frames: Frames, masks: Frames, moving: bool) -> MaskFit:
         return MaskFit()
     if not moving:
         fringe = fringe_width(frames, masks)
-        return MaskFit(follows=True, rim=fringe + MORE) if fringe else MaskFit()
+        is_outline = fringe and has_edge_on_most_sides(frames, masks)
+        return MaskFit(follows=True, rim=fringe + MORE) if is_outline else MaskFit()
     side = min(masks[0].shape)
     block = max(1, side // LINES)
     more = max(MORE, min(int(MORE_MOVING * side), MOST * block))

@@ -37,12 +37,19 @@ def test_a_seam_over_texture_goes_and_the_result_is_nearer_to_the_truth() -> Non
 
 
 def test_what_passes_by_is_neither_changed_nor_met() -> None:
-    """It is dark, goes on outside of the mask, and would darken the ground beside it."""
+    """It is dark, ends at the mask, and would darken the ground beside it."""
     masks, passing = box_masks(1, 60, 60, (15, 15, 30, 30)), box_masks(1, 60, 60, (25, 0, 10, 40))
-    pixels = np.repeat(np.where(passing[..., None], np.float32(0.1), np.float32(0.5)), 3, -1)
+    pixels = np.repeat(np.where((passing & ~masks)[..., None], np.float32(0.1), np.float32(0.5)), 3, -1)
     given = replace(canvas(pixels, masks), doubted=passing)
     assert np.allclose(close_borders(given, 12).pixels, pixels, atol=1e-3)
     assert not np.allclose(close_borders(canvas(pixels, masks), 12).pixels, pixels, atol=1e-2)
+
+
+def test_an_edge_that_crosses_the_border_aslant_is_no_step() -> None:
+    y, x = np.mgrid[:60, :60].astype(np.float32)
+    pixels = np.repeat((0.5 + 0.4 * np.tanh(y - 0.3 * x - 6))[None, ..., None], 3, -1)
+    closed = close_borders(canvas(pixels, box_masks(1, 60, 60, (15, 15, 30, 30))), 12)
+    assert np.abs(closed.pixels - pixels).max() < 0.1  # 0.28 if all steps count alike
 
 
 def test_nothing_to_close_is_nothing_done() -> None:

@@ -62,3 +62,8 @@ def test_places_beside_something_that_moves_are_not_at_rest() -> None:
     assert not resting[8, 34:46, 44:56].any()
     assert resting[8, :, 80:].all()
     assert resting[7].all()
+
+
+def test_a_camera_that_sways_does_not_rest_where_it_passes_its_typical_place() -> None:
+    frames = pan(3, H, W, 1.0)[[0, 1, 2, 1] * (T // 4)]
+    assert not resting_places(frames, passing_masks()).any()

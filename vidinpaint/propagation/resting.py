@@ -21,6 +21,9 @@ CLEAR = 6.0  # pixels between a place at rest and anything that moves, in additi
 MIN_EQUAL_SHARE = 0.5
 """Of the textured pixels, those that must show the typical picture; a crowd had .6, a moving camera at most .45."""
 MAX_SHIFT = 0.05  # pixels; a camera on a tripod had at most .05, one held still by hand .1 and more
+LASTING = 24
+"""Frames, or half of all, in which the camera must rest. One that sways passes its typical place now and then, and
+along the flow, nearer frames show more."""
 
 
 def propagate_at_rest(
@@ -59,7 +62,9 @@ def resting_places(frames: np.ndarray, masks: np.ndarray) -> np.ndarray:
         rests = equal >= MIN_EQUAL_SHARE and shift <= MAX_SHIFT
         return _resting_in(own, known, typical) if rests else np.zeros_like(known)
 
-    return np.stack(in_threads(of_frame, range(len(frames))))
+    resting = np.stack(in_threads(of_frame, range(len(frames))))
+    resting &= np.count_nonzero(resting.any((1, 2))) > min(len(frames) // 2, LASTING)
+    return resting
 
 
 def _resting_in(grey: np.ndarray, known: np.ndarray, typical: np.ndarray) -> np.ndarray:

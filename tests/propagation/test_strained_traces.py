@@ -9,15 +9,15 @@ from vidinpaint.flow.strain import ELASTIC, mean_strain
 from vidinpaint.propagation.propagate import LENIENT, propagate, propagate_once
 from vidinpaint.propagation.synthesise import synthesise_remaining
 
-T, H, W = 21, 40, 60
-BOX = (26, 14, 8, 12)
+T, H, W = 21, 40, 120
+BOX = (56, 14, 8, 12)
 GROUND, THING = np.float32(0.8), np.float32(0.1)
 
 
-def stretching(rates: np.ndarray) -> FlowPair:
-    """Consistent flow that stretches the picture sideways by a share (T - 1,) in each pair of frames."""
+def stretching(rates: np.ndarray, reach: int = 9) -> FlowPair:
+    """Consistent flow that stretches the middle, to a reach in pixels, sideways by a share (T - 1,) in each pair."""
     forward = np.zeros((T - 1, H, W, 2), np.float32)
-    forward[..., 0] = rates[:, None, None] * (np.arange(W) - W / 2)
+    forward[..., 0] = rates[:, None, None] * np.clip(np.arange(W) - W / 2, -reach, reach)
     error = np.zeros(forward.shape[:3], np.float32)
     return FlowPair(forward, -forward, error, error.copy(), np.zeros(T - 1, bool))
 
@@ -47,6 +47,13 @@ def test_the_same_colour_from_both_directions_is_trusted_for_longer(last: np.flo
     pixels, unknown = scene({0: THING, T - 1: last})
     propagate_once(pixels, unknown, wobbling(0.18), LENIENT, strain=np.zeros(unknown.shape, np.uint8))
     assert unknown[T // 2, H // 2, W // 2] == (last != THING)
+
+
+@pytest.mark.parametrize(("reach", "arrives"), [(9, False), (W, True)])
+def test_strain_of_the_whole_picture_is_the_cameras_and_ends_no_trace(reach: int, arrives: bool) -> None:
+    pixels, unknown = scene({0: GROUND})
+    propagate(pixels, unknown, stretching(np.full(T - 1, 0.12), reach))
+    assert unknown[-1, H // 2, W // 2] != arrives
 
 
 def test_strain_is_the_same_in_larger_frames() -> None:

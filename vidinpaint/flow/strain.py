@@ -8,7 +8,8 @@ GPU-accelerated Large Displacement Optical Flow, section 3, on motion boundaries
 
 import numpy as np
 
-from vidinpaint.core.flow_pair import FlowPair
+from vidinpaint.core.flow_pair import GRID, FlowPair, sampled_flow
+from vidinpaint.numerics.channels import lengths
 from vidinpaint.numerics.kernels import inner, kernel, read_only
 from vidinpaint.numerics.lane_warping import lanes_from
 from vidinpaint.numerics.simd import LANES, any_of, filled, gather, lane_numbers, prefetch, root, total, whole
@@ -35,6 +36,20 @@ def strain_at(field, x, y, step):  # type: ignore[no-untyped-def]
 def _difference(field, one, other):  # type: ignore[no-untyped-def]
     (u, v), (other_u, other_v) = gather(field, (0, 0, 0), one, 2), gather(field, (0, 0, 0), other, 2)
     return root((other_u - u) * (other_u - u) + (other_v - v) * (other_v - v))
+
+
+def camera_strain(fields: np.ndarray, step: int) -> np.ndarray:
+    """float32 (P,): the strain that most of each field of flow (P, h, w, 2) has evenly; step: see `FlowPair`.
+
+    A zoom, or a flight over the ground, deforms everything, and still leads from no thing to another.
+    """
+    samples = sampled_flow(fields, 2 * GRID)
+    if not len(samples) or min(samples.shape[1:3]) < 3:
+        return np.zeros(len(samples), np.float32)
+    slope, bend = (
+        sum(np.median(lengths(np.diff(samples, order, axis)), (1, 2)) for axis in (1, 2)) for order in (1, 2)
+    )
+    return np.asarray(np.maximum(slope - 2 * bend, 0) / (2 * GRID * step), np.float32)
 
 
 def mean_strain(flow: FlowPair, masks: np.ndarray) -> np.ndarray:

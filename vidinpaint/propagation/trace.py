@@ -12,7 +12,7 @@ from typing import NamedTuple
 import numpy as np
 
 from vidinpaint.core.flow_pair import FlowPair
-from vidinpaint.flow.strain import strain_at
+from vidinpaint.flow.strain import camera_strain, strain_at
 from vidinpaint.numerics.kernels import inner, kernel, run_in_ranges
 from vidinpaint.numerics.lane_warping import (
     cell_at,
@@ -66,6 +66,7 @@ class _Ways(NamedTuple):
     disagreement  two float32 (T - 1, h, w): its forward-backward errors
     camera        two float32 (T - 1, 2): motion of the camera
     allowed       two float32 (T - 1,): pixels per frame by which motion relative to the camera may change
+    usual         float32 (T - 1,): strain that does not count, see `camera_strain`
     step          pixels from one sample to the next
     threshold     of the forward-backward error
     """
@@ -74,6 +75,7 @@ class _Ways(NamedTuple):
     disagreement: tuple[np.ndarray, np.ndarray]
     camera: tuple[np.ndarray, np.ndarray]
     allowed: tuple[np.ndarray, np.ndarray]
+    usual: np.ndarray
     step: int
     threshold: np.float32
 
@@ -106,6 +108,7 @@ def find_candidates(
         (flow.forward_error, flow.backward_error),
         camera,
         (_allowed(camera[0], flow.shake), _allowed(camera[1], flow.shake)),
+        camera_strain(flow.forward, flow.step),
         flow.step,
         np.float32(threshold),
     )
@@ -155,7 +158,7 @@ def _trace(start, stop, t, side, unknown, mask_pixels, index, ways, candidates):
             if not any_of(going):
                 break
             x, y, error = x + dx, y + dy, error + disagrees
-            strain += strain_at(motion[pair], column, row, ways.step)
+            strain += max(strain_at(motion[pair], column, row, ways.step) - ways.usual[pair], 0)
             frame = filled(now + step, LANES)
             arrived = going & is_known(unknown, frame, x, y)
             _write(first, arrived, side, (frame, x, y, error, filled(hops + 1, LANES), strain), candidates)

@@ -7,7 +7,7 @@ import pytest
 
 from tests.scenes import box_masks, pan
 from vidinpaint.core.canvas import Canvas, Source
-from vidinpaint.flow.inertia import add_inertia
+from vidinpaint.flow.inertia import _Estimate, _moved, add_inertia
 from vidinpaint.masks.fit import MaskFit
 from vidinpaint.numerics.channels import lengths
 from vidinpaint.numerics.laplace import smooth_interpolation
@@ -93,3 +93,10 @@ def test_the_stage_carries_motion(outlined: bool) -> None:
     canvas = Canvas(frames, np.where(MASKS, Source.UNFILLED, Source.ORIGINAL).astype(np.uint8))
     flow = EstimateFlow(passes=1)(SimpleNamespace(width=W, height=H), MaskFit(follows=outlined), canvas)  # type: ignore[arg-type]
     assert own_speed(flow.forward) == pytest.approx(SPEED, abs=0.5)
+
+
+def test_what_leaves_at_the_right_or_below_is_treated_as_at_the_left_or_above() -> None:
+    velocity, precision = np.ones((6, 6, 2), np.float32), np.ones((6, 6), np.float32)
+    precision[-1] = precision[:, -1] = 1000
+    mirrored = _moved(_Estimate(-velocity, np.flip(precision).copy()))
+    assert np.allclose(_moved(_Estimate(velocity, precision)).precision, np.flip(mirrored.precision))

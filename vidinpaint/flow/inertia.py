@@ -88,7 +88,7 @@ def add_inertia(
     pairs = np.flatnonzero(~still).tolist()
     if len(pairs) < 2:
         return
-    depth, doubt = in_threads(_depth, masks), GUESSED if follows else GUESSED_STAYING
+    depth, doubt = in_threads(block_depth, masks), GUESSED if follows else GUESSED_STAYING
     ahead = in_threads(lambda t: _Guess.of(forward[t], depth[t], depth[t + 1], doubt), pairs)
     behind = in_threads(lambda t: _Guess.of(backward[t], depth[t + 1], depth[t], doubt), pairs)
     changes = in_threads(lambda both: _Acceleration.of(*both), zip(behind, ahead[1:]))
@@ -98,7 +98,7 @@ def add_inertia(
     in_threads(lambda one: _correct(*one), zip((backward[t] for t in pairs), behind, leaving_back[::-1], arrived))
 
 
-def _depth(mask: np.ndarray) -> np.ndarray:
+def block_depth(mask: np.ndarray) -> np.ndarray:
     """float32 (h, w): how many blocks each one lies in a mask bool (H, W); less than 1 on its edge."""
     share = block_means(mask.astype(np.float32), BLOCK)
     return np.where(share > 0.5, np.minimum(distance_outside(share > 0.5), max(share.shape)), 2 * share)
@@ -151,6 +151,11 @@ def _correct(flow: np.ndarray, guess: _Guess, *others: _Estimate) -> None:
     for other in others:
         difference = other.velocity - own.velocity
         change += (weight * other.precision / (1 + (lengths(difference) / OCCLUSION) ** 4))[..., None] * difference
+    add_in_blocks(flow, change)
+
+
+def add_in_blocks(flow: np.ndarray, change: np.ndarray) -> None:
+    """Add the change of each block, float32 (h, w, 2), to a field (H, W, 2); bilinear."""
     flow += cv2.resize(change, None, fx=BLOCK, fy=BLOCK)[: flow.shape[0], : flow.shape[1]]
 
 
@@ -164,7 +169,9 @@ def _splat(velocity, precision, sums):  # type: ignore[no-untyped-def]
             x, y = np.float32(column + u / BLOCK), np.float32(row + v / BLOCK)
             if not (-0.5 < x < width - 0.5 and -0.5 < y < height - 0.5):
                 continue
-            x0, y0, x1, y1, a, b, c, d = around(max(x, np.float32(0)), max(y, np.float32(0)), height, width)
+            x = min(max(x, np.float32(0)), np.float32(width - 1))  # beyond the edge, shares would be negative
+            y = min(max(y, np.float32(0)), np.float32(height - 1))
+            x0, y0, x1, y1, a, b, c, d = around(x, y, height, width)
             for i, j, share in ((x0, y0, a), (x1, y0, b), (x0, y1, c), (x1, y1, d)):
                 weight = share * precision[row, column]
                 sums[j, i, 0] += weight * u

@@ -43,7 +43,7 @@ STEPS: dict[str, dict[str, Step]] = {
     "moving": {
         "flow that leaves out the masks (OpenCV's DIS instead)": Step(("flow.method=dis",)),
         "flow at full size around the masks": Step(("flow.masked_dis.full_size=0",)),
-        "a second pass where flow is inconsistent": Step(("flow.passes=1",)),
+        "the network that corrects flow": Step(("flow.correction=false",)),
         "motion that is carried under the mask": Step(function="vidinpaint.flow.estimate.add_inertia"),
         "cuts in a part of the picture": Step(
             function="vidinpaint.stages.flow.with_local_cuts", instead=lambda flow, *_: flow

@@ -32,7 +32,17 @@ def test_names_and_files_are_unique_and_methods_exist() -> None:
     methods = {
         name for kind in ("inpainters", "flow_methods", "detectors", "metrics", "mask_sources") for name in names(kind)
     }
-    helpers = {"curation", "guide", "flow_completion", "text_reader", "glyphs", "matte", "restoration", "sam2"}
+    helpers = {
+        "curation",
+        "guide",
+        "flow_completion",
+        "motion",
+        "text_reader",
+        "glyphs",
+        "matte",
+        "restoration",
+        "sam2",
+    }
     assert {entry.method for entry in known} - methods == helpers
 
 

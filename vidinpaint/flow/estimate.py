@@ -12,6 +12,7 @@ from vidinpaint.core.flow_pair import CAMERA_RESTS, FirstFlow, FlowPair, camera_
 from vidinpaint.flow.camera_compensation import compensate_camera
 from vidinpaint.flow.completion import background_planes, complete
 from vidinpaint.flow.consistency import forward_backward_error
+from vidinpaint.flow.correction import correct_flow
 from vidinpaint.flow.disturbance import disturbed_region
 from vidinpaint.flow.inertia import add_inertia
 from vidinpaint.flow.interface import FlowMethod
@@ -185,6 +186,12 @@ def _alone(
     in_threads(lambda pair: replace_near(*pair), chain(*ways))
     forward[around.still] = backward[around.still] = 0
     return forward, backward
+
+
+def corrected_flow(frames: np.ndarray, masks: np.ndarray, flow: FlowPair) -> FlowPair:
+    """The flow after `correct_flow`, which changes its arrays."""
+    correct_flow(flow.forward, flow.backward, frames, masks, flow.static)
+    return _flow_pair(flow.forward, flow.backward, flow.static)
 
 
 def refined_flow(method: FlowMethod, draft: np.ndarray, masks: np.ndarray, flow: FlowPair) -> FlowPair:

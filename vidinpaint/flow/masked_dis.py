@@ -13,6 +13,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.core.settings import setting
+from vidinpaint.flow.correction import MOTION
 from vidinpaint.flow.interface import FlowMethod
 from vidinpaint.flow.inverse_search import PATCH, planes_of, searched
 from vidinpaint.flow.masked_refinement import refined_where_known
@@ -21,6 +22,7 @@ from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.morphology import bounding_box, dilate
 from vidinpaint.numerics.resampling import resized_flow
 from vidinpaint.numerics.threads import in_threads
+from vidinpaint.weights.catalogue import Learned, Weights
 
 MIN_KNOWN = 0.3  # share of a downscaled pixel that must be known
 COARSEST = 32  # pixels of the longer side, about
@@ -42,7 +44,7 @@ class _Level(NamedTuple):
 
 
 @dataclass(frozen=True)
-class MaskedDis(FlowMethod):
+class MaskedDis(FlowMethod, Learned):
     """Dense inverse search that leaves out the masked pixels: no weights needed, the default."""
 
     finest: int = setting(1, "Halvings of the frame for the finest estimate.", low=0, high=4)
@@ -61,6 +63,7 @@ class MaskedDis(FlowMethod):
         unit="pixels",
     )
     completes: ClassVar[bool] = True
+    known_weights: ClassVar[tuple[Weights, ...]] = (MOTION,)  # see `correct_flow`
 
     def for_downscaled(self, times: int) -> "MaskedDis":
         """See `FlowMethod`."""

@@ -31,11 +31,11 @@ def fit_planar(flow: np.ndarray, known: np.ndarray) -> np.ndarray:
 
     flow float32 (P, H, W, 2), known bool (P, H, W): where flow may be trusted.
     """
-    return np.array(in_threads(lambda one: _fitted(*one), zip(flow, known))).reshape(-1, 8)
+    return np.array(in_threads(lambda one: fitted_plane(*one), zip(flow, known))).reshape(-1, 8)
 
 
-def _fitted(flow: np.ndarray, known: np.ndarray) -> np.ndarray:
-    """float64 (8,): the parameters of one field."""
+def fitted_plane(flow: np.ndarray, known: np.ndarray) -> np.ndarray:
+    """float64 (8,): the parameters of one field; see `fit_planar`."""
     grid = max(MIN_GRID, round(np.sqrt(known.size / SAMPLES)))
     sampled, plane = known[grid // 2 :: grid, grid // 2 :: grid].astype(np.uint8), np.zeros((1, 8))
     if (count := np.count_nonzero(sampled)) >= MIN_SAMPLES:

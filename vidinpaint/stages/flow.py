@@ -1,7 +1,7 @@
 """EstimateFlow: optical flow between the frames of a crop, also under the mask."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any, ClassVar
 
 import numpy as np
@@ -15,7 +15,7 @@ from vidinpaint.core.settings import Settings, Table, setting
 from vidinpaint.core.window import Box
 from vidinpaint.flow.automatic import best_method
 from vidinpaint.flow.downscaling import IN_BLOCKS, LONGEST, downscaled, downscaling_steps
-from vidinpaint.flow.estimate import Guess, first_flow, refined_flow
+from vidinpaint.flow.estimate import Guess, corrected_flow, first_flow, refined_flow
 from vidinpaint.flow.interface import FlowMethod
 from vidinpaint.flow.learned_completion import LearnedCompletion
 from vidinpaint.flow.local_cuts import with_local_cuts
@@ -49,10 +49,13 @@ class EstimateFlow(Settings):
         LONGEST, "Longer side of a frame above which flow is estimated on downscaled frames.", low=64, unit="pixels"
     )
     passes: int = setting(
-        0, "1: completed flow only; 2 or more: refined on a draft of the result; 0: 2 where the flow is inconsistent.",
+        0,
+        "1: completed flow only; 2 or more: refined on a draft of the result; 0: 2 where the flow is inconsistent and"
+        " has had no `correction`.",
         low=0, high=4,
     )  # fmt: skip
     options: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
+    correction: bool = setting(True, "Whether a small network corrects the flow of masked_dis, except under strokes.")
     learned: bool = setting(False, "Whether a small bundled network helps to complete flow under the mask.")
     note: str = setting("", "Why this method was selected; for the report.", internal=True)
     name: ClassVar[str] = "flow"
@@ -93,7 +96,7 @@ class EstimateFlow(Settings):
             method = method.for_thin_masks()
 
         def estimate(frames: np.ndarray, mask: np.ndarray) -> FlowPair:
-            flow = self._estimate(method, frames, mask, follows, mask_fit.outlined, self._has_layers() and not strokes)
+            flow = self._estimate(method, frames, mask, follows, mask_fit.outlined, strokes)
             return with_local_cuts(flow, frames, mask)
 
         if not at_rest.is_from(Source.PROPAGATED).any():
@@ -105,18 +108,23 @@ class EstimateFlow(Settings):
         return flow.placed(around, *unknown.shape[1:]).scaled(1 << steps)
 
     def _estimate(
-        self, method: FlowMethod, frames: np.ndarray, mask: np.ndarray, follows: bool, outlined: bool, layers: bool
+        self, method: FlowMethod, frames: np.ndarray, mask: np.ndarray, follows: bool, outlined: bool, strokes: bool
     ) -> FlowPair:
-        """follows, outlined, layers: see `first_flow`."""
+        """follows, outlined: see `first_flow`; strokes: whether the masks are as thin as letters."""
+        layers = self._has_layers() and not strokes
         first = first_flow(method, frames, mask, self._initial_guess(), follows, outlined, layers)
         flow = first.background if follows_background(frames, mask, first, outlined) else first.completed
         del first  # large, and no longer needed
-        if flow.background:
+        corrects = self.correction and method.completes and not (self.learned or strokes)
+        if corrects and flow.with_passing:
+            return replace(flow, with_passing=corrected_flow(frames, mask, flow.with_passing))
+        if flow.background or flow.static.all():
             return flow
-        passes = self.passes
-        if not passes:  # beside an object, a draft still shows its soft edge and its shadow
-            passes = 2 if not (outlined and method.completes) and needs_second_pass(flow, mask, follows) else 1
-        for _ in range(0 if flow.static.all() else passes - 1):
+        if corrects:
+            flow = corrected_flow(frames, mask, flow)
+        is_final = corrects or (outlined and method.completes)  # beside an object, a draft shows its edge and shadow
+        passes = self.passes or (2 if not is_final and needs_second_pass(flow, mask, follows) else 1)
+        for _ in range(passes - 1):
             flow = refined_flow(method, _draft(frames, mask, flow), mask, flow)
         return flow
 

@@ -108,7 +108,7 @@ def test_no_part_stays_of_a_thing_that_rests_in_most_frames_and_is_then_lifted()
 
 def test_no_bit_of_her_stays_behind() -> None:
     frames, _ = scene(speed=6)
-    assert red(inpainted(frames, settings=["flow.layers=false"]))[21:].sum() > 200
+    assert red(inpainted(frames, settings=["flow.layers=false", "flow.correction=false"]))[21:].sum() > 200
     assert not red(inpainted(frames))[21:].any()
 
 
@@ -133,3 +133,12 @@ def test_the_ground_does_not_shine_through_a_part_of_her_that_no_frame_shows() -
     region = dilate(masks, 8)
     show_passers_by(lambda t, box: frames[t][box.slices], masks, region, flow, ground, slice(0, 3), along_lines)
     assert np.abs(ground[masks] - 0.2).max() < 0.01
+
+
+@pytest.mark.parametrize("why", ["the camera moves on", "no frame is clear of her"])
+def test_only_behind_an_object_is_there_a_region_if(why: str) -> None:
+    camera, count = (2, T) if why == "the camera moves on" else (0, 16)
+    frames, walker = (each[:count] for each in scene(camera=camera))
+    masks, ground = box_masks(count, H, W, (70, 50, 90, 30)), plane(camera)[: count - 1]
+    assert disturbed_region(frames, masks, ground, ground + flow_of(walker), outlined=True) is not None
+    assert disturbed_region(frames, masks, ground, ground + flow_of(walker)) is None

@@ -22,6 +22,9 @@ AROUND, DEPTHS, LASTING = 32, 1.5, 3
 With 20 pixels and 1 frame, 17 cases lost half a decibel."""
 NEAR = 40  # pixels from all masks; what is farther is no source, and no model for synthesis
 LEAST, MOST = 0.25, 0.9  # disturbed share of a mask: in some frame, and in the mean of all
+CLEAR, MAX_CAMERA = 0.1, 1.5
+"""Under a mask that outlines nothing: the disturbed share in its calmest frame, and the camera's pixels per frame.
+Beyond these no frame has a background to keep, or the camera soon brings a new one: eight such cases all lost."""
 RING, LATER, CHANGED = (3, 16), 4, 10 / 255  # pixels from a mask, and by how much they change within so many frames
 MAX_RESTLESS = 0.08
 """Share of the undisturbed ring that changes. Beyond it the mask lies on something that moves all the time, and there
@@ -49,14 +52,14 @@ def disturbed_region(
     outlined  whether the masks outline an object, whose shadow and soft edge may move, too. Default: False
     """
     places = ground_places(plane)
-    if not _stay(masks, places):
+    if not _stay(masks, places) or not (outlined or np.median(lengths(camera_motion(plane))) <= MAX_CAMERA):
         return None
     things = transients(frames, masks, places)
     around = np.stack(in_threads(lambda t: _around(things[t], _any_near(masks, t, RECENT)), range(len(masks))))
     region = np.stack([_any_near(around, t, LASTING) for t in range(len(masks))])
     region &= dilate(np.logical_or.reduce(masks), NEAR)
     shares = disturbed_shares(region, masks)[masks.any((1, 2))]
-    is_passed = shares.max() >= LEAST and shares.mean() <= MOST
+    is_passed = shares.max() >= LEAST and shares.mean() <= MOST and (outlined or shares.min() <= CLEAR)
     if not (is_passed and _is_calm(frames, masks, region, places)):
         return None
     return region if _flow_confirms(flow, plane, masks, things, region, outlined) else None

@@ -88,8 +88,10 @@ def _weighed(given: np.ndarray, weights: np.ndarray, hidden: np.ndarray) -> np.n
 
 
 def _following(back: Field, velocity: np.ndarray, change: np.ndarray) -> np.ndarray:
-    """The change with which a field leads back from where a changed velocity leads; all float32 (h, w, 2)."""
-    reversed_ = back.velocity - warped(change, back.velocity / BLOCK)
-    contradiction = reversed_ + warped(velocity + change, reversed_ / BLOCK)
-    reversed_ -= contradiction / (1 + np.square(lengths(contradiction) / OCCLUSION))[..., None]
-    return np.asarray((reversed_ - back.velocity) * back.hidden[..., None])
+    """The change with which a field leads back from where a changed velocity leads; all float32 (h, w, 2).
+
+    Only where the two agree before the change, or after it.
+    """
+    before, after = (back.velocity + warped(one, back.velocity / BLOCK) for one in (velocity, velocity + change))
+    apart = np.minimum(lengths(before), lengths(after))
+    return np.asarray(-after * (back.hidden / (1 + np.square(apart / OCCLUSION)))[..., None])

@@ -10,13 +10,11 @@ import numpy as np
 
 from vidinpaint.core.errors import MaskCoverageError
 from vidinpaint.core.flow_pair import FlowPair
-from vidinpaint.numerics.laplace import interpolate_in_place
-from vidinpaint.numerics.morphology import areas
-from vidinpaint.numerics.threads import in_threads, shared_out
+from vidinpaint.numerics.threads import shared_out
 from vidinpaint.propagation.key_frames import key_frames
 from vidinpaint.propagation.propagate import LENIENT, propagate_once
+from vidinpaint.propagation.remainder import InpaintImage, fill_remainder
 
-InpaintImage = Callable[[np.ndarray, np.ndarray], np.ndarray]
 InpaintFrame = Callable[[int, np.ndarray, np.ndarray], np.ndarray]
 
 
@@ -37,10 +35,10 @@ def synthesise_remaining(
 
     pixels, unknown    float32 (T, H, W, 3) in [0, 1], and bool (T, H, W)
     inpaint            (t, image (H, W, 3), mask (H, W)) -> image, for key frames
-    inpaint_remainder  (image, mask) -> image, for pixels that remain at the end. Default: smooth interpolation
+    inpaint_remainder  (image, mask) -> image, for cracks that remain at the end. Default: smooth interpolation
     doubted, strain    see `propagate_once`
     luma               see `full_size_luma.py`; `inpaint` fills that of key frames. Default: there is none
-    at_once            threads that may call `inpaint` at the same time. Default: 1
+    at_once            threads that may call the two inpainters at the same time. Default: 1
     The other parameters are those of `key_frames`. Of several in one round, a pixel counts as from the nearest.
     """
     origin = np.full(unknown.shape, -1, np.int16)
@@ -58,13 +56,7 @@ def synthesise_remaining(
         np.copyto(origin, nearest[:, None, None], where=before & ~unknown)
     fully_masked = unknown.all((1, 2))
     unknown[fully_masked] = False
-    if inpaint_remainder:
-        for t in np.flatnonzero(unknown.any((1, 2))):
-            pixels[t] = inpaint_remainder(pixels[t], unknown[t])
-    elif doubted is None:
-        interpolate_in_place(pixels, unknown)
-    else:
-        in_threads(lambda t: _interpolate(pixels[t], unknown[t], doubted[t]), np.flatnonzero(areas(unknown)))
+    fill_remainder(pixels, unknown, inpaint_remainder, doubted, at_once)
     unknown[:] = False
     usable = np.flatnonzero(~fully_masked)
     for t in np.flatnonzero(fully_masked):
@@ -73,10 +65,3 @@ def synthesise_remaining(
             raise MaskCoverageError("at least one known pixel in each window", actual, "Make the masks smaller.")
         pixels[t] = pixels[usable[np.argmin(np.abs(usable - t))]]
     return origin
-
-
-def _interpolate(picture: np.ndarray, unknown: np.ndarray, doubted: np.ndarray) -> None:
-    """In place, and not from doubted pixels: beside these, traces find no source, and a rim is left in every frame."""
-    smooth, unused = picture.copy(), unknown | doubted
-    interpolate_in_place(smooth[None], (unknown if unused.all() else unused)[None])
-    picture[unknown] = smooth[unknown]

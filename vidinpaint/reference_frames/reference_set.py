@@ -19,7 +19,7 @@ from vidinpaint.core.unused_memory import return_unused_memory
 from vidinpaint.core.window import Box
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import in_threads
-from vidinpaint.propagation.synthesise import InpaintImage
+from vidinpaint.propagation.remainder import InpaintImage
 from vidinpaint.reference_frames.alignment import IDENTITY, ShotFrame, align
 from vidinpaint.reference_frames.passing_things import without_passing_things
 from vidinpaint.reference_frames.source_selection import RING, select_sources

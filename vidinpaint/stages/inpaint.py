@@ -21,7 +21,8 @@ from vidinpaint.numerics.resampling import block_means, repeated
 from vidinpaint.planning.timeline import Timeline
 from vidinpaint.propagation.detail import with_detail
 from vidinpaint.propagation.full_size_luma import luma_codes
-from vidinpaint.propagation.synthesise import InpaintImage, synthesise_remaining
+from vidinpaint.propagation.remainder import InpaintImage
+from vidinpaint.propagation.synthesise import synthesise_remaining
 from vidinpaint.propagation.thin_parts import come_and_go
 from vidinpaint.reference_frames.alignment import ShotFrame
 from vidinpaint.reference_frames.reference_set import ReferenceSet
@@ -41,7 +42,7 @@ worth their cost."""
 HARDLY_FOUND = 0.9
 """Unfilled share of thin masks from which on a window that has its shot alone does better with reference frames."""
 DISTURBED = 0.05  # share of a mask that something passes, at which a frame counts half as a key frame
-PATCHES, MOVING_PATCHES, SMOOTH = "patchmatch", "video_patchmatch", "harmonic"
+PATCHES, MOVING_PATCHES, LINES = "patchmatch", "video_patchmatch", "coherence"
 AT_ONCE, MAX_AT_ONCE = 4, 1_000_000  # key frames that are synthesised at the same time, and their pixels
 MAX_MOVING = 1_000_000  # pixels of all frames of a crop whose motion is synthesised; a core takes two minutes
 
@@ -61,10 +62,10 @@ class Inpaint(UsesInpainters):
         True, f"Whether {MOVING_PATCHES} takes over from {PATCHES} where spray or restless water surround the mask."
     )
     spacing: int = setting(
-        5, "Least distance of further key frames where flow leads nowhere; 0: none, a smooth fill, which is faster.",
+        5, "Least distance of further key frames where flow leads nowhere; 0: none, which is faster.",
         low=0, unit="frames",
     )  # fmt: skip
-    remainder_method: str = setting(SMOOTH, "Inpainter for the few pixels that remain, frame by frame.")
+    remainder_method: str = setting(LINES, "Inpainter for cracks that remain, frame by frame; not under subtitles.")
     name: ClassVar[str] = "inpaint"
     phase: ClassVar[Phase] = "compute"
     changes: ClassVar[str] = "propagated"
@@ -105,13 +106,13 @@ class Inpaint(UsesInpainters):
         if many and _has_shot_alone(window, plan) and not is_resting_text:
             references, synthesise = reference_frames.only_plates(), reference_frames.synthesise
         key_frames = _KeyFrames(owned, mask[window.owned], crop, propagated.luma, references, synthesise)
-        is_smooth = self.remainder_method == SMOOTH and SMOOTH not in self.options  # then all frames are done at once
-        remainder = None if is_smooth else image_synthesis(self.remainder_method, self.options, 1.0)
+        remainder = None if is_subtitle else image_synthesis(self.remainder_method, self.options, 1.0)
         pixels, own_flow = propagated.pixels, flow.cut(window.owned)
         origin = synthesise_remaining(
             pixels, unknown, own_flow, key_frames, remainder, propagated.doubted,
             key_frames.preference() * _calm(propagated, own_flow), propagated.strain, propagated.luma,
-            0 if is_subtitle else self.spacing, key_frames.at_once,
+            0 if is_subtitle else self.spacing,
+            1 if remainder and not is_thread_safe(remainder) else key_frames.at_once,
         )  # fmt: skip
         source = propagated.source_with(Source.SYNTHESISED, propagated.unfilled)
         for key, key_source in sorted(key_frames.sources.items()):

@@ -18,7 +18,7 @@ from vidinpaint.masks.fringe import fringe_width
 from vidinpaint.masks.masks import Masks
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import in_threads
-from vidinpaint.propagation.synthesise import InpaintImage
+from vidinpaint.propagation.remainder import InpaintImage
 from vidinpaint.reference_frames.alignment import ShotFrame
 from vidinpaint.reference_frames.clean_plates import noise_of, parse_plates, plate_frame, plates_of_shot
 from vidinpaint.reference_frames.frame_selection import select_frames

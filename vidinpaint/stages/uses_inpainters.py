@@ -15,7 +15,7 @@ from vidinpaint.inpainters.exemplar.repeats import with_repeats
 from vidinpaint.inpainters.interface import ImageInpainter, VideoInpainter, inpaint_array
 from vidinpaint.inpainters.pde.coherence import Coherence
 from vidinpaint.inpainters.pde.harmonic import Harmonic
-from vidinpaint.propagation.synthesise import InpaintImage
+from vidinpaint.propagation.remainder import InpaintImage
 
 Options = Mapping[str, Mapping[str, Any]]
 
@@ -73,7 +73,7 @@ def image_synthesis(name: str, options: Options, detail: float, curation: bool =
 
 def is_thread_safe(synthesise: InpaintImage) -> bool:
     """Whether several threads may call it at once; that is not asked of networks, nor of other packages' methods."""
-    return isinstance(synthesise, _Synthesis) and type(synthesise.inpainter) is PatchMatch
+    return isinstance(synthesise, _Synthesis) and type(synthesise.inpainter) in (PatchMatch, Coherence, Harmonic)
 
 
 @dataclass(frozen=True)

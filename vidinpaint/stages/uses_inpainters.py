@@ -73,7 +73,7 @@ def image_synthesis(name: str, options: Options, detail: float, curation: bool =
 
 def is_thread_safe(synthesise: InpaintImage) -> bool:
     """Whether several threads may call it at once; that is not asked of networks, nor of other packages' methods."""
-    return isinstance(synthesise, _Synthesis) and type(synthesise.inpainter) in (PatchMatch, Coherence, Harmonic)
+    return isinstance(synthesise, _Synthesis) and type(synthesise.inpainter) in (PatchMatch, Coherence)
 
 
 @dataclass(frozen=True)

@@ -29,3 +29,8 @@ def test_stripes_cross_a_crack() -> None:
 def test_a_hairline_and_the_rim_of_what_passes_by_are_only_interpolated(width: int, doubted: np.ndarray | None) -> None:
     crack = box_masks(T, H, W, (30, 10, width, 40))
     assert np.array_equal(filled(crack, DEFAULT, doubted), filled(crack, None, doubted))
+
+
+def test_large_gaps_in_every_frame_would_take_too_long() -> None:
+    gaps = box_masks(T, H, W, (5, 5, 70, 50))
+    assert np.array_equal(filled(gaps, DEFAULT), filled(gaps, None))

@@ -15,6 +15,7 @@ from vidinpaint.numerics.morphology import areas, dilate
 
 SINGLE_ROUNDS = 3  # at most; 6 took longer, and were better in about as many cases as they were worse
 MIN_YIELD = 0.3  # of all unknown pixels; after a key frame that fills fewer, the rest lies where flow leads nowhere
+FAR = 15  # frames; in a long window, a key frame that fills as much as these lack has yielded enough
 RESTLESS = 0.1  # mean strain at which the unknown pixels of a frame count half: they would not get far
 MIN_PIXELS, MIN_SHARE = 30, 0.05  # unknown pixels of a key frame: at least so many, and this share of the first one's
 LEAST_PREFERENCE = 0.001  # a poor key frame is better than none
@@ -44,7 +45,7 @@ def key_frames(
         if not scores.any():
             return
         yield [_best(scores)]
-        if np.count_nonzero(unknown) > (1 - MIN_YIELD) * before:
+        if before - np.count_nonzero(unknown) < min(MIN_YIELD, FAR / len(unknown)) * before:
             break
     if spacing and (keys := _apart(worth(~dilate(~unknown, DEEP, "square"), NOTICED * enough), spacing)):
         yield keys

@@ -9,11 +9,14 @@ from collections.abc import Callable
 import numpy as np
 
 from vidinpaint.numerics.laplace import interpolate_in_place
-from vidinpaint.numerics.morphology import areas, dilate
+from vidinpaint.numerics.morphology import areas, bounding_box, dilate
 from vidinpaint.numerics.threads import in_threads, shared_out
 
 InpaintImage = Callable[[np.ndarray, np.ndarray], np.ndarray]
 NOTICED = 30  # pixels of a frame without a known neighbour
+AFFORDABLE = 3000
+"""Pixels of the box around a frame's cracks, in the mean of all frames. With more, all stay smooth, which bounds the
+time."""
 APART = 6  # pixels from doubted ones, whose lines must not be continued
 
 
@@ -28,14 +31,21 @@ def fill_remainder(
         in_threads(lambda t: _interpolate(pixels[t], unknown[t], doubted[t]), frames)
     if not inpaint:
         return
+    cracks = in_threads(lambda t: _cracks(unknown[t], None if doubted is None else doubted[t]), frames)
 
-    def close_cracks(numbers: np.ndarray) -> None:
-        for t in numbers:
-            deep = ~dilate(~unknown[t] if doubted is None else ~unknown[t] | dilate(doubted[t], APART), 1, "square")
-            if np.count_nonzero(deep) >= NOTICED:
-                pixels[t] = inpaint(pixels[t], unknown[t] & dilate(deep, APART // 2, "square"))
+    def close(first: int) -> None:
+        for t, mask in zip(frames[first::at_once], cracks[first::at_once]):
+            if mask.any():
+                pixels[t] = inpaint(pixels[t], mask)
 
-    shared_out(close_cracks, [frames[first::at_once] for first in range(at_once)])
+    if sum(box.area for box in map(bounding_box, cracks) if box) <= AFFORDABLE * len(pixels):
+        shared_out(close, range(at_once))
+
+
+def _cracks(unknown: np.ndarray, doubted: np.ndarray | None) -> np.ndarray:
+    """bool (H, W): the unknown pixels of a frame in which a smooth fill would be noticed."""
+    deep = ~dilate(~unknown if doubted is None else ~unknown | dilate(doubted, APART), 1, "square")
+    return np.asarray(unknown & dilate(deep, APART // 2, "square") & (np.count_nonzero(deep) >= NOTICED))
 
 
 def _interpolate(picture: np.ndarray, unknown: np.ndarray, doubted: np.ndarray) -> None:

@@ -65,7 +65,7 @@ class Inpaint(UsesInpainters):
         5, "Least distance of further key frames where flow leads nowhere; 0: none, which is faster.",
         low=0, unit="frames",
     )  # fmt: skip
-    remainder_method: str = setting(LINES, "Inpainter for cracks that remain, frame by frame; not under subtitles.")
+    remainder_method: str = setting(LINES, "Inpainter for cracks that remain, if they are few; not under subtitles.")
     name: ClassVar[str] = "inpaint"
     phase: ClassVar[Phase] = "compute"
     changes: ClassVar[str] = "propagated"

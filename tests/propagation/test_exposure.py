@@ -128,3 +128,15 @@ def test_flicker_does_not_show_in_inpainted_pixels() -> None:
     assert np.array_equal(levelled[~MASKS], frames[~MASKS])
     gain = psnr(levelled / 255, truth, MASKS) - psnr(plain / 255, truth, MASKS)
     assert gain > 1
+
+
+def test_a_bright_sky_in_darker_frames_is_not_cut_off() -> None:
+    """The camera darkens the picture as the sky comes into view: at the exposure of the others, it is beyond white."""
+    frames = exposed(pan(T, H, W, 0.0), np.where(np.arange(T) < 8, 1.0, 0.6))
+    frames[8:, :24] = (0.7, 0.8, 0.9)
+    levels, result = levels_of(frames, MASKS), frames.copy()
+    levels.level(result)
+    assert np.abs(result[0, 40:] - result[-1, 40:]).mean() < 0.01
+    np.clip(result, 0, 1, out=result)  # as inpainting does
+    levels.restore(result)
+    assert np.abs(result - frames).max() < 0.01

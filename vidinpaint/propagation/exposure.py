@@ -15,6 +15,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.core.window import Box
+from vidinpaint.numerics.channels import pixels_in
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.propagation.exposure_change import Change, Motion, Thumbnail, change_between
 from vidinpaint.propagation.vignetting import flattening
@@ -115,7 +116,19 @@ def match_exposure(small: Sequence[Thumbnail], motion: Motion) -> Levels:
         levels = _to_reference(*_solve(T, changes), tones)
         if not len(levels.changed) and None not in changes.values():
             break  # neighbours do not differ: larger distances are not needed
-    return levels if _is_certain(changes) else Levels.none(T)
+    return _within_range(levels, small) if _is_certain(changes) else Levels.none(T)
+
+
+def _within_range(levels: Levels, small: Sequence[Thumbnail]) -> Levels:
+    """With less contrast where levelled colours would leave [0, 1]: inpainted ones would be cut off there."""
+    low, high = 0.0, 1.0
+    for t in levels.changed:
+        if small[t].known.any():
+            colours = levels.gain[t] * pixels_in(small[t].pixels, small[t].known) + levels.offset[t]
+            low, high = min(low, float(colours.min())), max(high, float(colours.max()))
+    if max(-low, high - 1) < DEADBAND:
+        return levels
+    return Levels(levels.gain / (high - low), (levels.offset - low) / (high - low))
 
 
 def _is_certain(changes: dict[tuple[int, int], Change | None]) -> bool:

@@ -62,3 +62,12 @@ def test_several_at_once_give_the_same() -> None:
     (keys, *one), (other_keys, *other) = (completed((20, 10, 24, 24), 5, 5, at_once) for at_once in (1, 3))
     assert sorted(keys) == sorted(other_keys)
     assert np.array_equal(one, other)
+
+
+@pytest.mark.parametrize(("reach", "rounds"), [(10, 1), (20, 3)])
+def test_in_a_long_window_one_that_reaches_far_is_followed_by_single_ones(reach: int, rounds: int) -> None:
+    unknown, count = box_masks(120, H, W, (20, 10, 24, 24)), 0
+    for (key,) in key_frames(unknown, uniform_flow(120, H, W, 0.0)):
+        unknown[key - key % reach :][:reach] = False
+        count += 1
+    assert count == rounds

@@ -4,7 +4,8 @@ import numpy as np
 import pytest
 
 from tests.scenes import box_masks, psnr
-from vidinpaint.propagation.remainder import InpaintImage, fill_remainder
+from vidinpaint.core.canvas import InpaintImage
+from vidinpaint.propagation.remainder import fill_remainder
 from vidinpaint.stages.inpaint import Inpaint
 from vidinpaint.stages.uses_inpainters import image_synthesis
 
@@ -31,6 +32,6 @@ def test_a_hairline_and_the_rim_of_what_passes_by_are_only_interpolated(width: i
     assert np.array_equal(filled(crack, DEFAULT, doubted), filled(crack, None, doubted))
 
 
-def test_large_gaps_in_every_frame_would_take_too_long() -> None:
+def test_large_gaps_in_every_frame_are_inpainted_too() -> None:
     gaps = box_masks(T, H, W, (5, 5, 70, 50))
-    assert np.array_equal(filled(gaps, DEFAULT), filled(gaps, None))
+    assert psnr(filled(gaps, DEFAULT), STRIPES, gaps) > psnr(filled(gaps, None), STRIPES, gaps) + 1

@@ -16,6 +16,8 @@ from vidinpaint.inpainters.interface import inpaint_array
 from vidinpaint.inpainters.pde.coherence import Coherence
 from vidinpaint.inpainters.pde.harmonic import Harmonic
 from vidinpaint.inpainters.pde.telea import Telea
+from vidinpaint.masks.interval import Interval
+from vidinpaint.masks.masks import Masks
 from vidinpaint.planning.timeline import Timeline
 from vidinpaint.reference_frames.alignment import ShotFrame
 from vidinpaint.reference_frames.reference_set import ReferenceSet
@@ -36,11 +38,14 @@ def inpainted(
     shot_frames: list[ShotFrame],
     thin: bool = False,
     more: int = 0,
+    restless: bool = False,
+    later_mask: np.ndarray = MASK,
 ) -> Canvas:
     """Four static frames with a mask 16 pixels wide, of which `columns` were propagated; the rest is inpainted.
 
     thin: whether the mask counts as a thin one, such as letters.
-    more: frames that another window inpaints in the same shot.
+    more: frames that another window inpaints in the same shot; later_mask: theirs.
+    restless: whether the flow bends the picture.
     """
     source = np.where(MASK, np.uint8(Source.UNFILLED), np.uint8(Source.ORIGINAL))
     source[20:36, 24 : 24 + columns] = Source.PROPAGATED
@@ -48,7 +53,8 @@ def inpainted(
     eight_bit = (np.repeat(SCENE[None], T, 0) * 255 + 0.5).astype(np.uint8)
     clip: Clip = ArrayReader(eight_bit).read(np.arange(T), 0, T)
     flow = np.zeros((T - 1, H, W, 2), np.float32)
-    static = FlowPair(flow, flow, flow[..., 0], flow[..., 0], np.ones(T - 1, bool))
+    flow[..., 1] = restless * 0.5 * np.sin(np.arange(W) / 2)
+    pair = FlowPair(flow, -flow, flow[..., 0], flow[..., 0], np.full(T - 1, not restless))
     references = ReferenceSet(
         lambda _: shot_frames, image_synthesis("telea", {}, 1.0), any(one.is_plate for one in shot_frames)
     )
@@ -61,7 +67,19 @@ def inpainted(
     others = (Window(1, 0, T, T + more, 0, T + more, window.crops),) if more else ()
     plan = Plan(np.arange(T + more), Fraction(1, 25), ((0, T + more),), (window, *others))
     timeline = Timeline(plan.pts, plan.time_base, plan.shots, np.zeros(T + more, np.float32))
-    return stage(clip, np.repeat(MASK[None], T, 0), Box(0, 0, W, H), plan, window, canvas, static, references, timeline)
+    masks = Masks([Interval(0, T, MASK, (), 0), Interval(T, T + more, later_mask, (), 0)], [])
+    return stage(clip, masks.read(0, T), Box(0, 0, W, H), plan, window, canvas, pair, references, timeline, masks)
+
+
+def test_amid_things_that_move_only_a_mask_that_moves_or_a_plate_needs_distant_frames() -> None:
+    def is_used(frame: ShotFrame, later_mask: np.ndarray) -> bool:
+        result = inpainted(Inpaint(), 0, [frame], more=3, restless=True, later_mask=later_mask)
+        return bool(result.is_from(Source.PROPAGATED).any())
+
+    frame = ShotFrame.of(40, SCENE, np.zeros_like(MASK))
+    assert not is_used(frame, MASK)
+    assert is_used(frame, np.roll(MASK, 20, 1))
+    assert is_used(replace(frame, is_plate=True), MASK)
 
 
 def test_pixels_from_reference_frames_count_as_propagated() -> None:

@@ -1,9 +1,13 @@
 """`Canvas`: a window's pixels, and where each of them came from."""
 
+from collections.abc import Callable
 from dataclasses import dataclass
 from enum import IntEnum
 
 import numpy as np
+
+InpaintImage = Callable[[np.ndarray, np.ndarray], np.ndarray]
+"""inpaint(image float32 (h, w, 3) RGB in [0, 1], mask bool (h, w), True = inpaint): a completed copy."""
 
 
 class Source(IntEnum):

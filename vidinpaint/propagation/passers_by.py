@@ -7,6 +7,7 @@ cannot stay behind.
 import cv2
 import numpy as np
 
+from vidinpaint.core.canvas import InpaintImage
 from vidinpaint.core.clip import ReadPixels
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.window import Box
@@ -17,7 +18,6 @@ from vidinpaint.numerics.resampling import repeated
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.propagation.flicker import reduce_flicker
 from vidinpaint.propagation.propagate import LENIENT, STRICT, propagate_once
-from vidinpaint.propagation.remainder import InpaintImage
 
 CONTEXT = 12  # frames before the first and after the last disturbed one that are sources
 MIN_MOTION, AROUND = 1.0, 4  # pixels per frame over the ground, and pixels around what moves so

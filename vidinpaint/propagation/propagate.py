@@ -1,5 +1,6 @@
 """Propagation of known pixels into the masks along the flow: trace, fuse, close the seams."""
 
+from functools import partial
 from itertools import pairwise
 
 import numpy as np
@@ -11,6 +12,7 @@ from vidinpaint.propagation.agreement import local_difference
 from vidinpaint.propagation.full_size_luma import propagate_luma
 from vidinpaint.propagation.fuse import candidate_weights, fuse, has_any
 from vidinpaint.propagation.lasting_sources import prefer_lasting
+from vidinpaint.propagation.misfits import drop_misfits
 from vidinpaint.propagation.seams import close_seams
 from vidinpaint.propagation.strained_traces import drop_strained
 from vidinpaint.propagation.trace import find_candidates
@@ -37,9 +39,9 @@ def propagate(
     Returns the strain, see `drop_strained`.
     """
     strain, wanted = np.zeros(unknown.shape, np.uint8), np.count_nonzero(unknown[frames])
-    propagate_once(pixels, unknown, flow, STRICT, frames, strain, luma=luma)
+    propagate_once(pixels, unknown, flow, STRICT, frames, strain, luma=luma, must_fit=True)
     if np.count_nonzero(unknown[frames]) < (1 - FEW) * wanted or _is_inconsistent(flow, unknown):
-        propagate_once(pixels, unknown, flow, LENIENT, frames, strain, luma=luma)
+        propagate_once(pixels, unknown, flow, LENIENT, frames, strain, luma=luma, must_fit=True)
     return strain
 
 
@@ -59,18 +61,20 @@ def propagate_once(
     strain: np.ndarray | None = None,
     doubted: np.ndarray | None = None,
     luma: np.ndarray | None = None,
+    must_fit: bool = False,
 ) -> None:
     """One round of `propagate` at one threshold.
 
     strain: see `drop_strained`. Default: no trace is dropped.
     doubted bool (T, H, W): known pixels that are no sources. Default: none.
+    must_fit: whether to `drop_misfits`; never beside an object, where its own remains are what differs. Default: False.
     """
     parts = _parts(unknown, frames)
     hidden = unknown | doubted if doubted is not None else unknown.copy() if len(parts) > 1 else unknown
     for part in parts:
         mask_pixels = MaskPixels.of(unknown, part)
         if len(mask_pixels):
-            _propagate_part(pixels, hidden, unknown, mask_pixels, flow, threshold, strain, luma)
+            _propagate_part(pixels, hidden, unknown, mask_pixels, flow, threshold, strain, luma, must_fit)
 
 
 def _parts(unknown: np.ndarray, frames: slice) -> list[slice]:
@@ -90,6 +94,7 @@ def _propagate_part(
     threshold: float,
     strain: np.ndarray | None,
     luma: np.ndarray | None,
+    must_fit: bool,
 ) -> None:
     """As `propagate_once`, for the given mask pixels; `hidden` bool (T, H, W): pixels that are no sources."""
     index = mask_pixels.index_map(unknown.shape)
@@ -102,8 +107,9 @@ def _propagate_part(
     difference = local_difference(index, mask_pixels, candidates, weights)
     if strain is not None:
         drop_strained(mask_pixels, candidates, difference, weights, strain)
+    fused = fuse(candidates, weights)
+    drop = partial(drop_misfits, step=flow.step) if must_fit and not flow.background else None
+    close_seams(pixels, hidden, mask_pixels, index, candidates, weights, fused, difference, flow.background, drop)
     if luma is not None:
         propagate_luma(luma, hidden, mask_pixels, candidates, weights)
-    fused = fuse(candidates, weights)
-    close_seams(pixels, hidden, mask_pixels, index, candidates, weights, fused, difference, flow.background)
     mask_pixels.write(~has_any(weights), unknown)

@@ -4,19 +4,14 @@ Most are specks and hairlines, for which smooth interpolation is enough. A wider
 interrupts every line for one frame, and gets an inpainter.
 """
 
-from collections.abc import Callable
-
 import numpy as np
 
+from vidinpaint.core.canvas import InpaintImage
 from vidinpaint.numerics.laplace import interpolate_in_place
-from vidinpaint.numerics.morphology import areas, bounding_box, dilate
+from vidinpaint.numerics.morphology import areas, dilate
 from vidinpaint.numerics.threads import in_threads, shared_out
 
-InpaintImage = Callable[[np.ndarray, np.ndarray], np.ndarray]
 NOTICED = 30  # pixels of a frame without a known neighbour
-AFFORDABLE = 3000
-"""Pixels of the box around a frame's cracks, in the mean of all frames. With more, all stay smooth, which bounds the
-time."""
 APART = 6  # pixels from doubted ones, whose lines must not be continued
 
 
@@ -31,15 +26,14 @@ def fill_remainder(
         in_threads(lambda t: _interpolate(pixels[t], unknown[t], doubted[t]), frames)
     if not inpaint:
         return
-    cracks = in_threads(lambda t: _cracks(unknown[t], None if doubted is None else doubted[t]), frames)
 
     def close(first: int) -> None:
-        for t, mask in zip(frames[first::at_once], cracks[first::at_once]):
-            if mask.any():
-                pixels[t] = inpaint(pixels[t], mask)
+        for t in frames[first::at_once]:
+            cracks = _cracks(unknown[t], None if doubted is None else doubted[t])
+            if cracks.any():
+                pixels[t] = inpaint(pixels[t], cracks)
 
-    if sum(box.area for box in map(bounding_box, cracks) if box) <= AFFORDABLE * len(pixels):
-        shared_out(close, range(at_once))
+    shared_out(close, range(at_once))
 
 
 def _cracks(unknown: np.ndarray, doubted: np.ndarray | None) -> np.ndarray:

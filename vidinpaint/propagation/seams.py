@@ -10,6 +10,8 @@ what is on one side, which would otherwise spread as a glow over the plain surfa
 Paris 2010, Error-tolerant Image Compositing).
 """
 
+from collections.abc import Callable
+from itertools import compress
 from typing import NamedTuple
 
 import numpy as np
@@ -17,7 +19,7 @@ import numpy as np
 from vidinpaint.numerics.kernels import inner, kernel
 from vidinpaint.numerics.mask_pixels import MaskPixels
 from vidinpaint.numerics.simd import any_of, filled, load, prefetch, store
-from vidinpaint.numerics.threads import shared_out
+from vidinpaint.numerics.threads import in_threads
 from vidinpaint.numerics.warping import AHEAD, all_known, sample_colour
 from vidinpaint.propagation.fuse import has_any, has_both
 from vidinpaint.propagation.trace import Candidates
@@ -35,6 +37,7 @@ is found where two sources just fail to meet, and their difference in light woul
 SWEEPS = 32  # at most
 MAX_LAST_CHANGE = np.float32(0.3 / 255)  # largest change of a sweep that is the last
 RIGHT, DOWN, LEFT, UP = range(4)
+Drop = Callable[[tuple[np.ndarray, ...], np.ndarray, np.ndarray, np.ndarray], bool]
 
 
 class _Sources(NamedTuple):
@@ -79,6 +82,7 @@ def close_seams(
     target: np.ndarray,
     difference: np.ndarray,
     beside_object: bool = False,
+    drop: Drop | None = None,
 ) -> None:
     """Solve for the mask pixels that have a colour, in place.
 
@@ -86,15 +90,16 @@ def close_seams(
     unknown bool (T, H, W), index int32 (T, H, W): the entry of each pixel or -1, weights float32 (N, 2), target
     float32 (N, 3), difference float32 (N,): colour difference of the two directions.
     beside_object: whether the masks hide an object, of which bits may lie around them. Default: False
+    drop: `drop_misfits` for this flow; frames whose weights it changes are solved again. Default: all pixels stay
     """
     most = AGREED_BESIDE_OBJECT if beside_object else AGREED
 
-    def close(t: int) -> None:
-        """Frame by frame, so that the equations stay in the processor's own memory."""
+    def close(t: int, drop: Drop | None) -> bool:
+        """Frame by frame, so that the equations stay in the processor's own memory; whether any was dropped."""
         own = slice(*mask_pixels.offsets[t : t + 2].tolist())
         found = np.flatnonzero(has_any(weights[own])).astype(np.uint32)
         if not len(found):
-            return
+            return False
         places = found, mask_pixels.y[own], mask_pixels.x[own]
         given = (each[own] for each in (candidates.frame, candidates.position, candidates.colour, weights))
         sources = _Sources(pixels, unknown, *given)
@@ -103,9 +108,14 @@ def close_seams(
         _hold(found, target[own], screening, colour, equations)
         _bridge(t, places, index[t], own.start, sources, colour, equations)
         _guide(t, places, index[t], own.start, sources, colour, equations)
-        _solve(pixels[t], places, colour, equations, _omega(screening))
+        _solve(found, colour, equations, _omega(screening))
+        correction = np.zeros_like(screening)
+        _write(pixels[t], places, colour, target[own], correction)
+        return drop is not None and drop(places, target[own], correction, weights[own])
 
-    shared_out(close, np.flatnonzero(np.diff(mask_pixels.offsets)).tolist())
+    frames = np.flatnonzero(np.diff(mask_pixels.offsets)).tolist()
+    dropped = in_threads(lambda t: close(t, drop), frames)
+    in_threads(lambda t: close(t, None), compress(frames, dropped))
 
 
 def _screening(weights: np.ndarray, difference: np.ndarray, most: float) -> np.ndarray:
@@ -233,9 +243,8 @@ def _tie(k, tie, known, target, equations):  # type: ignore[no-untyped-def]
 
 
 @kernel
-def _solve(picture, places, colour, equations, best_omega):  # type: ignore[no-untyped-def]
-    """Relax colour (N, 4) until the largest change is small, and write it into the picture."""
-    found, ys, xs = places
+def _solve(found, colour, equations, best_omega):  # type: ignore[no-untyped-def]
+    """Relax colour (N, 4) until the largest change is small."""
     right, diagonal, neighbour, tie = equations
     for k in found:
         store(right, (k, 0), load(right, (k, 0), 4) / diagonal[k])
@@ -253,6 +262,13 @@ def _solve(picture, places, colour, equations, best_omega):  # type: ignore[no-u
             largest = max(largest, abs(last - own))
         if not any_of(largest >= MAX_LAST_CHANGE):
             break
+
+
+@kernel
+def _write(picture, places, colour, target, correction):  # type: ignore[no-untyped-def]
+    """Write colour (N, 4) into the picture, and into correction (N,) its largest difference from the target."""
+    found, ys, xs = places
     for k in found:
         for c in range(3):
+            correction[k] = max(correction[k], abs(colour[k, c] - target[k, c]))
             picture[ys[k], xs[k], c] = min(max(colour[k, c], np.float32(0)), np.float32(1))

@@ -5,15 +5,17 @@ along the flow like any others, so that what was synthesised once is the same in
 """
 
 from collections.abc import Callable
+from functools import partial
 
 import numpy as np
 
+from vidinpaint.core.canvas import InpaintImage
 from vidinpaint.core.errors import MaskCoverageError
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.numerics.threads import shared_out
 from vidinpaint.propagation.key_frames import key_frames
 from vidinpaint.propagation.propagate import LENIENT, propagate_once
-from vidinpaint.propagation.remainder import InpaintImage, fill_remainder
+from vidinpaint.propagation.remainder import fill_remainder
 
 InpaintFrame = Callable[[int, np.ndarray, np.ndarray], np.ndarray]
 
@@ -30,6 +32,7 @@ def synthesise_remaining(
     luma: np.ndarray | None = None,
     spacing: int = 0,
     at_once: int = 1,
+    inpaint_several: InpaintFrame | None = None,
 ) -> np.ndarray:
     """Inpaint all unknown pixels, in place; returns int16 (T, H, W): the key frame a pixel came from, -1 for none.
 
@@ -38,20 +41,22 @@ def synthesise_remaining(
     inpaint_remainder  (image, mask) -> image, for cracks that remain at the end. Default: smooth interpolation
     doubted, strain    see `propagate_once`
     luma               see `full_size_luma.py`; `inpaint` fills that of key frames. Default: there is none
-    at_once            threads that may call the two inpainters at the same time. Default: 1
+    at_once            threads that may call `inpaint_several` and `inpaint_remainder` at the same time. Default: 1
+    inpaint_several    as `inpaint`, for several key frames in one round, none of which lasts long. Default: `inpaint`
     The other parameters are those of `key_frames`. Of several in one round, a pixel counts as from the nearest.
     """
     origin = np.full(unknown.shape, -1, np.int16)
 
-    def complete(keys: list[int]) -> None:
+    def complete(inpaint: InpaintFrame, keys: list[int]) -> None:
         for key in keys:
             pixels[key] = inpaint(key, pixels[key], unknown[key])
             unknown[key] = False
 
     for keys in key_frames(unknown, flow, preference, spacing):
-        before = unknown.copy()
-        shared_out(complete, [keys[first::at_once] for first in range(min(at_once, len(keys)))])
-        propagate_once(pixels, unknown, flow, LENIENT, strain=strain, doubted=doubted, luma=luma)
+        before, is_single = unknown.copy(), len(keys) == 1
+        shares = [keys[first::at_once] for first in range(min(at_once, len(keys)))]
+        shared_out(partial(complete, inpaint if is_single else inpaint_several or inpaint), shares)
+        propagate_once(pixels, unknown, flow, LENIENT, strain=strain, doubted=doubted, luma=luma, must_fit=is_single)
         nearest = np.array(keys, np.int16)[np.abs(np.subtract.outer(range(len(origin)), keys)).argmin(1)]
         np.copyto(origin, nearest[:, None, None], where=before & ~unknown)
     fully_masked = unknown.all((1, 2))

@@ -14,12 +14,11 @@ from typing import Any, NamedTuple
 import cv2
 import numpy as np
 
-from vidinpaint.core.canvas import Source
+from vidinpaint.core.canvas import InpaintImage, Source
 from vidinpaint.core.unused_memory import return_unused_memory
 from vidinpaint.core.window import Box
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import in_threads
-from vidinpaint.propagation.remainder import InpaintImage
 from vidinpaint.reference_frames.alignment import IDENTITY, ShotFrame, align
 from vidinpaint.reference_frames.passing_things import without_passing_things
 from vidinpaint.reference_frames.source_selection import RING, select_sources
@@ -92,7 +91,7 @@ class ReferenceSet:
         self, read: Callable[[Steps], Sequence[ShotFrame]], synthesise: InpaintImage, has_plates: bool = False
     ) -> None:
         self._read = read
-        self.synthesise, self._has_plates = synthesise, has_plates
+        self.synthesise, self.has_plates = synthesise, has_plates
         self.steps: Steps = lambda name, compute, numbers: in_threads(compute, numbers)
         self.reading_steps: Steps = lambda name, compute, numbers: list(map(compute, numbers))
         self._alignments = _Alignments()
@@ -112,7 +111,7 @@ class ReferenceSet:
 
     def only_plates(self) -> "ReferenceSet | None":
         """The clean plates alone, for a window that has followed the whole shot itself; None if there are none."""
-        if not self._has_plates:
+        if not self.has_plates:
             return None
         return ReferenceSet(lambda steps: [frame for frame in self._read(steps) if frame.is_plate], self.synthesise)
 

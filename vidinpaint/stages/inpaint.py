@@ -1,13 +1,14 @@
 """Inpaint: takes what propagation left unfilled from the shot's reference frames, or synthesises it."""
 
 from dataclasses import dataclass, field, replace
+from functools import partial
 from typing import ClassVar
 
 import numpy as np
 
 from vidinpaint.checking.moving_texture import is_moving_texture
 from vidinpaint.checking.verdict import MOSTLY
-from vidinpaint.core.canvas import Canvas, Source
+from vidinpaint.core.canvas import Canvas, InpaintImage, Source
 from vidinpaint.core.clip import Clip
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.graph import Phase
@@ -15,16 +16,18 @@ from vidinpaint.core.settings import setting
 from vidinpaint.core.window import Box, Plan, Window
 from vidinpaint.flow.dis import Dis
 from vidinpaint.flow.disturbance import disturbed_shares
+from vidinpaint.inpainters.half_size import at_half_size
 from vidinpaint.inpainters.interface import VideoInpainter, inpaint_frames
+from vidinpaint.masks.masks import Masks
 from vidinpaint.numerics.channels import pixels_where
 from vidinpaint.numerics.resampling import block_means, repeated
 from vidinpaint.planning.timeline import Timeline
 from vidinpaint.propagation.detail import with_detail
 from vidinpaint.propagation.full_size_luma import luma_codes
-from vidinpaint.propagation.remainder import InpaintImage
 from vidinpaint.propagation.synthesise import synthesise_remaining
 from vidinpaint.propagation.thin_parts import come_and_go
 from vidinpaint.reference_frames.alignment import ShotFrame
+from vidinpaint.reference_frames.need import has_seen_all, lacks_much, nothing_lasts
 from vidinpaint.reference_frames.reference_set import ReferenceSet
 from vidinpaint.stages.uses_inpainters import (
     UsesInpainters,
@@ -36,11 +39,6 @@ from vidinpaint.stages.uses_inpainters import (
 )
 from vidinpaint.video.pixels.colour import luma_of, rgb_from_planes
 
-MIN_UNFILLED, MIN_UNFILLED_THIN = 0.04, 0.15
-"""Share of the inpainted pixels, and the same of letters and other thin masks, below which reference frames are not
-worth their cost."""
-HARDLY_FOUND = 0.9
-"""Unfilled share of thin masks from which on a window that has its shot alone does better with reference frames."""
 DISTURBED = 0.05  # share of a mask that something passes, at which a frame counts half as a key frame
 PATCHES, MOVING_PATCHES, LINES = "patchmatch", "video_patchmatch", "coherence"
 AT_ONCE, MAX_AT_ONCE = 4, 1_000_000  # key frames that are synthesised at the same time, and their pixels
@@ -65,7 +63,7 @@ class Inpaint(UsesInpainters):
         5, "Least distance of further key frames where flow leads nowhere; 0: none, which is faster.",
         low=0, unit="frames",
     )  # fmt: skip
-    remainder_method: str = setting(LINES, "Inpainter for cracks that remain, if they are few; not under subtitles.")
+    remainder_method: str = setting(LINES, "Inpainter for cracks that remain; not under subtitles.")
     name: ClassVar[str] = "inpaint"
     phase: ClassVar[Phase] = "compute"
     changes: ClassVar[str] = "propagated"
@@ -86,39 +84,47 @@ class Inpaint(UsesInpainters):
         flow: FlowPair,
         reference_frames: ReferenceSet,
         timeline: Timeline,
+        masks: Masks,
     ) -> Canvas:
         if not propagated.unfilled.any():
             return self._with_motion(propagated, propagated, flow)
         inpainter = build_inpainter(self.method, self.options)
         if isinstance(inpainter, VideoInpainter):
             return propagated.synthesised(inpaint_frames(inpainter, propagated.pixels, propagated.unfilled))
-        unknown = propagated.unfilled
-        is_thin = propagated.thin is not None and propagated.thin[unknown].all()
+        own_flow = flow.cut(window.owned)
+        is_thin = propagated.thin is not None and bool(propagated.thin[propagated.unfilled].all())
         is_subtitle = is_thin and come_and_go(mask[:, *crop.slices])
-        inpainted = np.count_nonzero(propagated.inpainted)
-        many = np.count_nonzero(unknown) > (MIN_UNFILLED_THIN if is_thin else MIN_UNFILLED) * inpainted
-        many &= not timeline.in_bar(crop)  # reference frames would bring the picture into it
-        many &= not is_subtitle  # the frames beside it have shown what can be found
-        owned = clip.cut(window.start, window.stop)
         synthesise = image_synthesis(self.method, self.options, self.detail, self.curation)
-        references = reference_frames if many else None
-        is_resting_text = is_thin and np.count_nonzero(unknown) >= HARDLY_FOUND * inpainted
-        if many and _has_shot_alone(window, plan) and not is_resting_text:
-            references, synthesise = reference_frames.only_plates(), reference_frames.synthesise
+        references = None  # frames beside a subtitle have shown what can be found; a black bar must get no picture
+        if lacks_much(propagated, is_thin) and not (is_subtitle or timeline.in_bar(crop)):
+            references, is_alone = reference_frames, has_seen_all(propagated, is_thin, window, plan)
+            if is_alone or nothing_lasts(propagated, own_flow, masks, crop, plan.shots[window.shot]):
+                references, synthesise = reference_frames.only_plates(), reference_frames.synthesise
+        owned = clip.cut(window.start, window.stop)
         key_frames = _KeyFrames(owned, mask[window.owned], crop, propagated.luma, references, synthesise)
-        remainder = None if is_subtitle else image_synthesis(self.remainder_method, self.options, 1.0)
-        pixels, own_flow = propagated.pixels, flow.cut(window.owned)
+        completed = self._completed(propagated, own_flow, key_frames, is_thin, is_subtitle)
+        return self._with_motion(propagated, completed, flow)
+
+    def _completed(
+        self, propagated: Canvas, flow: FlowPair, key_frames: "_KeyFrames", is_thin: bool, is_subtitle: bool
+    ) -> Canvas:
+        """Changes the pixels of the canvas, between whose frames the flow is."""
+        is_rough = flow.step > 1 and not (is_thin or flow.background)
+        several = key_frames if flow.background else key_frames.fleeting(is_rough)
+        remainder = image_synthesis(self.remainder_method, self.options, 1.0)
+        at_once = several.at_once if is_thread_safe(remainder) else 1
+        if is_rough and propagated.block == 1:
+            remainder = partial(at_half_size, remainder)
         origin = synthesise_remaining(
-            pixels, unknown, own_flow, key_frames, remainder, propagated.doubted,
-            key_frames.preference() * _calm(propagated, own_flow), propagated.strain, propagated.luma,
-            0 if is_subtitle else self.spacing,
-            1 if remainder and not is_thread_safe(remainder) else key_frames.at_once,
+            propagated.pixels, propagated.unfilled, flow, key_frames, None if is_subtitle else remainder,
+            propagated.doubted, key_frames.preference() * _calm(propagated, flow), propagated.strain, propagated.luma,
+            0 if is_subtitle else self.spacing, at_once, several,
         )  # fmt: skip
         source = propagated.source_with(Source.SYNTHESISED, propagated.unfilled)
         for key, key_source in sorted(key_frames.sources.items()):
             source[(origin == key) & propagated.unfilled] = _prevailing(key_source)
             source[key] = np.where(key_source == Source.ORIGINAL, source[key], key_source)
-        return self._with_motion(propagated, Canvas(pixels, source, luma=propagated.luma), flow)
+        return Canvas(propagated.pixels, source, luma=propagated.luma)
 
     def _with_motion(self, propagated: Canvas, completed: Canvas, flow: FlowPair) -> Canvas:
         """The completed canvas; amid a moving texture, a mask that stays is synthesised again, in motion.
@@ -146,6 +152,7 @@ class _KeyFrames:
 
     luma      see `Canvas`; where there is any, key frames are inpainted at full size, and theirs is filled in
     sources   by the number of the key frame, where its pixels came from: uint8 (h, w), ORIGINAL where not inpainted
+    is_rough  whether they are synthesised at half size
     """
 
     clip: Clip
@@ -155,6 +162,7 @@ class _KeyFrames:
     reference_frames: ReferenceSet | None
     synthesise: InpaintImage
     sources: dict[int, np.ndarray] = field(default_factory=dict)
+    is_rough: bool = False
 
     def __call__(self, number: int, image: np.ndarray, unknown: np.ndarray) -> np.ndarray:
         if self.luma is None:
@@ -172,7 +180,14 @@ class _KeyFrames:
             image, source = self.reference_frames.lookup(self._shot_frame(number), unknown, self.crop, image)
         unfilled = source == Source.UNFILLED
         self.sources[number] = np.where(unfilled, np.uint8(Source.SYNTHESISED), source)
-        return self.synthesise(image, unfilled) if unfilled.any() else image
+        if not unfilled.any():
+            return image
+        return at_half_size(self.synthesise, image, unfilled) if self.is_rough else self.synthesise(image, unfilled)
+
+    def fleeting(self, is_rough: bool) -> "_KeyFrames":
+        """Those that last a few frames, with the same `sources`: distant frames show other things, except plates."""
+        references = self.reference_frames if self.reference_frames and self.reference_frames.has_plates else None
+        return replace(self, reference_frames=references, is_rough=is_rough)
 
     @property
     def at_once(self) -> int:
@@ -199,12 +214,6 @@ def _calm(canvas: Canvas, flow: FlowPair) -> np.ndarray | float:
     """float64 (T,): weights of the frames, low where something passes a mask that stays."""
     region = flow.passing_pixels(*canvas.source.shape[1:]) if flow.with_passing else None
     return 1.0 if region is None else 1 / (1 + disturbed_shares(region, canvas.inpainted) / DISTURBED)
-
-
-def _has_shot_alone(window: Window, plan: Plan) -> bool:
-    """Whether a window has read its whole shot, and no other one inpaints any of it, whose result has to agree."""
-    inpainting = [other.index for other in plan.windows if other.shot == window.shot and other.crops]
-    return inpainting == [window.index] and plan.shots[window.shot] == (window.read_start, window.read_stop)
 
 
 def _prevailing(source: np.ndarray) -> Source:

@@ -8,6 +8,7 @@ from typing import ClassVar
 
 import numpy as np
 
+from vidinpaint.core.canvas import InpaintImage
 from vidinpaint.core.clip import Clip
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import setting
@@ -18,7 +19,6 @@ from vidinpaint.masks.fringe import fringe_width
 from vidinpaint.masks.masks import Masks
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import in_threads
-from vidinpaint.propagation.remainder import InpaintImage
 from vidinpaint.reference_frames.alignment import ShotFrame
 from vidinpaint.reference_frames.clean_plates import noise_of, parse_plates, plate_frame, plates_of_shot
 from vidinpaint.reference_frames.frame_selection import select_frames

@@ -7,6 +7,7 @@ from typing import Any
 
 import numpy as np
 
+from vidinpaint.core.canvas import InpaintImage
 from vidinpaint.core.errors import SettingError
 from vidinpaint.core.registry import build, load, names
 from vidinpaint.core.settings import Settings, setting
@@ -15,7 +16,6 @@ from vidinpaint.inpainters.exemplar.repeats import with_repeats
 from vidinpaint.inpainters.interface import ImageInpainter, VideoInpainter, inpaint_array
 from vidinpaint.inpainters.pde.coherence import Coherence
 from vidinpaint.inpainters.pde.harmonic import Harmonic
-from vidinpaint.propagation.remainder import InpaintImage
 
 Options = Mapping[str, Mapping[str, Any]]
 

@@ -51,8 +51,9 @@ STEPS: dict[str, dict[str, Step]] = {
         "dropping strained traces": Step(function="vidinpaint.propagation.propagate.drop_strained"),
         "places at rest": Step(function="vidinpaint.stages.resting.propagate_at_rest"),
         "closing seams between sources": Step(  # colours are held so firmly that nothing bends them
-            function="vidinpaint.propagation.seams._screening", instead=lambda _, values, __: np.full_like(values, 1e6)
+            function="vidinpaint.propagation.seams._screening", instead=lambda _, values, *__: np.full_like(values, 1e6)
         ),
+        "dropping sources that would glow": Step(function="vidinpaint.propagation.seams.drop_misfits"),
         "ties across cracks": Step(function="vidinpaint.propagation.seams._bridge"),
         "reducing flicker": Step(("flicker.on=false",)),
         "exposure": Step(("exposure.on=false",)),

@@ -43,6 +43,13 @@ def load_clip(path: Path, frames: int, width: int = WIDTH, height: int = HEIGHT)
     return np.stack(pictures)
 
 
+def under_lamps(frames: np.ndarray) -> np.ndarray:
+    """Frames uint8 (T, H, W, 3) with coloured light that sweeps over them in 25 frames, as on a stage."""
+    y, x, channel = np.ogrid[: frames.shape[1], : frames.shape[2], :3]
+    phase = (x + y / 2) * HEIGHT / frames.shape[1] / 70 + 0.8 * channel
+    return np.stack([(one * (0.75 + 0.25 * np.sin(phase + t / 4))).astype(np.uint8) for t, one in enumerate(frames)])
+
+
 def load_masks(folder: Path, frames: int) -> np.ndarray:
     """bool (T, HEIGHT, WIDTH)."""
     paths = sorted(folder.glob("*.png"))[:frames]

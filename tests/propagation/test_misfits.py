@@ -44,3 +44,9 @@ def test_the_remains_of_an_object_do_not_drive_out_the_background() -> None:
     unknown = MASKS.copy()
     propagate(with_thing(0.6), unknown, replace(FLOW, background=True))
     assert not unknown.any()
+
+
+def test_what_both_directions_of_time_show_is_kept() -> None:
+    unknown = MASKS[[0, 1, 0]]
+    propagate(with_thing(0.6)[[0, 1, 0]], unknown, uniform_flow(3, H, W, 0.0))
+    assert not unknown.any()

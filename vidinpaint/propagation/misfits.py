@@ -8,32 +8,37 @@ wrong; such pixels are better left to another source, or synthesised.
 import cv2
 import numpy as np
 
-from vidinpaint.numerics.median import median
 from vidinpaint.numerics.morphology import dilate
+from vidinpaint.propagation.fuse import has_any
 
 PLAIN, PER_CONTRAST = 0.035, 1.2
 """Largest correction of a plain place, and its increase with contrast: texture hides a glow, and is hard to invent."""
-TIMES_USUAL, SAMPLED = 4.0, 7
-"""Times the median of a frame that is always allowed: where most pixels need a correction, the light has changed; and
-the step between those that tell it."""
+TIMES_USUAL = 4.0  # the `usual_correction` of a frame, which is always allowed: there, the light has changed
 NEAR, AROUND = 5, 15  # sides of the squares in which correction and contrast are averaged, in samples of the flow
 REACH = 8  # samples around a misfit that go with it, so that there is room to complete the thing
 
 
 def drop_misfits(
-    places: tuple[np.ndarray, ...], colour: np.ndarray, correction: np.ndarray, weights: np.ndarray, step: int
+    y: np.ndarray,
+    x: np.ndarray,
+    colour: np.ndarray,
+    correction: np.ndarray,
+    usual: float,
+    weights: np.ndarray,
+    step: int,
 ) -> bool:
     """Set their weights, float32 (N, 2), to zero among the N mask pixels of a frame; returns whether there are any.
 
-    places      those that were propagated, int (n,); rows and columns of all, int (N,)
+    y, x        int (N,): rows and columns
     colour      float32 (N, 3) RGB in [0, 1], as the sources have it
-    correction  float32 (N,): the largest change of a channel that has closed the seams
+    correction  float32 (N,): the largest change of a channel that has closed the seams; usual: `usual_correction`
     step        pixels from one sample of the flow to the next: its errors grow with that
     """
-    (found, y, x), near, around = places, NEAR * step | 1, AROUND * step | 1
-    limit = max(PLAIN, TIMES_USUAL * float(median(correction[::SAMPLED])))
+    near, around = NEAR * step | 1, AROUND * step | 1
+    limit = max(PLAIN, TIMES_USUAL * usual)
     if np.count_nonzero(correction > limit) < near**2:
         return False
+    found = np.flatnonzero(has_any(weights))
     y, x = (each - each.min() for each in (y.take(found), x.take(found)))
     known, green, size = np.zeros((3, y.max() + 1, x.max() + 1), np.float32)
     places = y * known.shape[1] + x

@@ -1,6 +1,5 @@
 """Propagation of known pixels into the masks along the flow: trace, fuse, close the seams."""
 
-from functools import partial
 from itertools import pairwise
 
 import numpy as np
@@ -12,7 +11,6 @@ from vidinpaint.propagation.agreement import local_difference
 from vidinpaint.propagation.full_size_luma import propagate_luma
 from vidinpaint.propagation.fuse import candidate_weights, fuse, has_any
 from vidinpaint.propagation.lasting_sources import prefer_lasting
-from vidinpaint.propagation.misfits import drop_misfits
 from vidinpaint.propagation.seams import close_seams
 from vidinpaint.propagation.strained_traces import drop_strained
 from vidinpaint.propagation.trace import find_candidates
@@ -67,7 +65,7 @@ def propagate_once(
 
     strain: see `drop_strained`. Default: no trace is dropped.
     doubted bool (T, H, W): known pixels that are no sources. Default: none.
-    must_fit: whether to `drop_misfits`; never beside an object, where its own remains are what differs. Default: False.
+    must_fit: see `close_seams`. Default: False.
     """
     parts = _parts(unknown, frames)
     hidden = unknown | doubted if doubted is not None else unknown.copy() if len(parts) > 1 else unknown
@@ -108,8 +106,7 @@ def _propagate_part(
     if strain is not None:
         drop_strained(mask_pixels, candidates, difference, weights, strain)
     fused = fuse(candidates, weights)
-    drop = partial(drop_misfits, step=flow.step) if must_fit and not flow.background else None
-    close_seams(pixels, hidden, mask_pixels, index, candidates, weights, fused, difference, flow.background, drop)
+    close_seams(pixels, hidden, mask_pixels, index, candidates, weights, fused, difference, flow, must_fit)
     if luma is not None:
         propagate_luma(luma, hidden, mask_pixels, candidates, weights)
     mask_pixels.write(~has_any(weights), unknown)

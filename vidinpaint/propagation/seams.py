@@ -10,22 +10,23 @@ what is on one side, which would otherwise spread as a glow over the plain surfa
 Paris 2010, Error-tolerant Image Compositing).
 """
 
-from collections.abc import Callable
-from itertools import compress
 from typing import NamedTuple
 
 import numpy as np
 
+from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.numerics.kernels import inner, kernel
 from vidinpaint.numerics.mask_pixels import MaskPixels
 from vidinpaint.numerics.simd import any_of, filled, load, prefetch, store
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.numerics.warping import AHEAD, all_known, sample_colour
 from vidinpaint.propagation.fuse import has_any, has_both
+from vidinpaint.propagation.local_light import reach_of, usual_correction
+from vidinpaint.propagation.misfits import drop_misfits
 from vidinpaint.propagation.trace import Candidates
 
 FLOOR = 0.0001  # lambda that every pixel has
-FLOOR_PER_TIE = np.float32(0.00075)  # added; a correction reaches about 1 / sqrt(4 times this) pixels
+PER_TIE = 0.00075  # added; a correction reaches about 1 / sqrt(4 times this) pixels
 EDGE = np.float32(0.02)  # guidance across which a tie has a quarter of its strength
 AGREED, AGREED_BESIDE_OBJECT = 0.05, 2.0
 """Added where both directions agree. Both may be wrong, so a seam still closes over a few pixels; but beside an object,
@@ -35,9 +36,8 @@ WIDEST_CRACK, MAX_STEP = 6, np.float32(0.1)
 """Pixels without a colour across which two sides are still tied, unless they differ by more: that is an edge. Nothing
 is found where two sources just fail to meet, and their difference in light would stay as a step."""
 SWEEPS = 32  # at most
-MAX_LAST_CHANGE = np.float32(0.3 / 255)  # largest change of a sweep that is the last
+MAX_LAST_CHANGE = 0.3 / 255  # largest change of a sweep that is the last
 RIGHT, DOWN, LEFT, UP = range(4)
-Drop = Callable[[tuple[np.ndarray, ...], np.ndarray, np.ndarray, np.ndarray], bool]
 
 
 class _Sources(NamedTuple):
@@ -59,17 +59,19 @@ class _Equations(NamedTuple):
     diagonal   float32 (N,): lambda plus the ties to all neighbours
     neighbour  int32 (N, 4): entries of the mask pixels beside this one, see `_neighbour`; its own where there is none
     tie        float32 (N, 4): to each of them, 0 where there is none
+    per_tie    lambda that comes with a tie of 1
     """
 
     right: np.ndarray
     diagonal: np.ndarray
     neighbour: np.ndarray
     tie: np.ndarray
+    per_tie: np.float32
 
     @classmethod
-    def empty(cls, count: int) -> "_Equations":
+    def empty(cls, count: int, per_tie: np.float32) -> "_Equations":
         right, diagonal, tie = (np.empty(shape, np.float32) for shape in ((count, 4), count, (count, 4)))
-        return cls(right, diagonal, np.empty((count, 4), np.int32), tie)
+        return cls(right, diagonal, np.empty((count, 4), np.int32), tie, per_tie)
 
 
 def close_seams(
@@ -81,52 +83,62 @@ def close_seams(
     weights: np.ndarray,
     target: np.ndarray,
     difference: np.ndarray,
-    beside_object: bool = False,
-    drop: Drop | None = None,
+    flow: FlowPair,
+    must_fit: bool,
 ) -> None:
-    """Solve for the mask pixels that have a colour, in place.
+    """Solve for the mask pixels that have a colour, in place; a second time under changed light, or without misfits.
 
     pixels float32 (T, H, W, 3): sources and known neighbours; what is written lies in [0, 1].
     unknown bool (T, H, W), index int32 (T, H, W): the entry of each pixel or -1, weights float32 (N, 2), target
     float32 (N, 3), difference float32 (N,): colour difference of the two directions.
-    beside_object: whether the masks hide an object, of which bits may lie around them. Default: False
-    drop: `drop_misfits` for this flow; frames whose weights it changes are solved again. Default: all pixels stay
+    flow: if it is the background's, bits of an object may lie around the masks, and nothing counts as a misfit.
+    must_fit: whether to `drop_misfits`, which changes the weights
     """
-    most = AGREED_BESIDE_OBJECT if beside_object else AGREED
+    most = AGREED_BESIDE_OBJECT if flow.background else AGREED
+    may_drop = must_fit and not flow.background
 
-    def close(t: int, drop: Drop | None) -> bool:
-        """Frame by frame, so that the equations stay in the processor's own memory; whether any was dropped."""
-        own = slice(*mask_pixels.offsets[t : t + 2].tolist())
+    def solve(t: int, own: slice, reach: float) -> np.ndarray:
+        """Returns the corrections float32 (n,) of the frame's entries."""
         found = np.flatnonzero(has_any(weights[own])).astype(np.uint32)
-        if not len(found):
-            return False
         places = found, mask_pixels.y[own], mask_pixels.x[own]
         given = (each[own] for each in (candidates.frame, candidates.position, candidates.colour, weights))
         sources = _Sources(pixels, unknown, *given)
-        screening = _screening(weights[own], difference[own], most)
-        equations, colour = _Equations.empty(len(screening)), np.empty((len(screening), 4), np.float32)
+        screening, per_tie = _screening(weights[own], difference[own], most, reach), np.float32(PER_TIE / reach**2)
+        equations, colour = _Equations.empty(len(screening), per_tie), np.empty((len(screening), 4), np.float32)
         _hold(found, target[own], screening, colour, equations)
         _bridge(t, places, index[t], own.start, sources, colour, equations)
         _guide(t, places, index[t], own.start, sources, colour, equations)
-        _solve(found, colour, equations, _omega(screening))
+        omega = _omega(screening + 4 * per_tie)
+        _solve(found, colour, equations, omega, int(SWEEPS * reach), np.float32(MAX_LAST_CHANGE / reach))
         correction = np.zeros_like(screening)
         _write(pixels[t], places, colour, target[own], correction)
-        return drop is not None and drop(places, target[own], correction, weights[own])
+        return correction
 
-    frames = np.flatnonzero(np.diff(mask_pixels.offsets)).tolist()
-    dropped = in_threads(lambda t: close(t, drop), frames)
-    in_threads(lambda t: close(t, None), compress(frames, dropped))
+    def close(t: int) -> None:
+        """Frame by frame, so that the equations stay in the processor's own memory."""
+        own = slice(*mask_pixels.offsets[t : t + 2].tolist())
+        if not weights[own].any():
+            return
+        correction = solve(t, own, 1.0)
+        y, x = mask_pixels.y[own], mask_pixels.x[own]
+        usual = usual_correction(x, correction, flow.step)
+        correction *= ~has_both(weights[own]) | (difference[own] > AGREEMENT)  # what both confirm is no misfit
+        has_dropped = may_drop and drop_misfits(y, x, target[own], correction, usual, weights[own], flow.step)
+        if (reach := reach_of(usual, flow)) > 1 or has_dropped:
+            solve(t, own, reach)
+
+    in_threads(close, np.flatnonzero(np.diff(mask_pixels.offsets)).tolist())
 
 
-def _screening(weights: np.ndarray, difference: np.ndarray, most: float) -> np.ndarray:
-    """float32 (N,): lambda."""
-    agreed = most * np.exp(-((difference / AGREEMENT) ** 2))
-    return np.asarray(FLOOR + agreed * has_both(weights), np.float32)
+def _screening(weights: np.ndarray, difference: np.ndarray, most: float, reach: float) -> np.ndarray:
+    """float32 (N,): lambda, without the part that comes with the ties."""
+    agreed = most / reach**2 * np.exp(-((difference / AGREEMENT) ** 2))  # both may have had the same other light
+    return np.asarray((FLOOR + agreed * has_both(weights)) / reach**2, np.float32)
 
 
 def _omega(screening: np.ndarray) -> np.ndarray:
     """float32 (N,): the factor of successive over-relaxation that is best for each lambda (Young 1954)."""
-    return np.asarray(2 / (1 + np.sqrt(1 - (4 / (4 + 4 * FLOOR_PER_TIE + screening)) ** 2)), np.float32)
+    return np.asarray(2 / (1 + np.sqrt(1 - (4 / (4 + screening)) ** 2)), np.float32)
 
 
 @inner
@@ -179,7 +191,7 @@ def _bridge(t, places, index, first, sources, target, equations):  # type: ignor
     """Tie each entry of frame t to what lies beyond a crack beside it; the other arguments are those of `_guide`."""
     found, ys, xs = places
     pixels, unknown, _, _, _, weight = sources
-    right, diagonal, neighbour, ties = equations
+    right, diagonal, neighbour, ties, _ = equations
     H, W = index.shape
     for k in found:
         prefetch(index, (ys[k] + AHEAD, xs[k]))
@@ -237,21 +249,21 @@ def _guide(t, places, index, first, sources, target, equations):  # type: ignore
 @inner
 def _tie(k, tie, known, target, equations):  # type: ignore[no-untyped-def]
     """Add a tie to the equation of entry k, with what is known of the colour that it draws to."""
-    equations.diagonal[k] += tie + tie * FLOOR_PER_TIE
-    more = tie * (FLOOR_PER_TIE * load(target, (k, 0), 3) + known)
+    equations.diagonal[k] += tie + tie * equations.per_tie
+    more = tie * (equations.per_tie * load(target, (k, 0), 3) + known)
     store(equations.right, (k, 0), load(equations.right, (k, 0), 3) + more)
 
 
 @kernel
-def _solve(found, colour, equations, best_omega):  # type: ignore[no-untyped-def]
+def _solve(found, colour, equations, best_omega, sweeps, max_last_change):  # type: ignore[no-untyped-def]
     """Relax colour (N, 4) until the largest change is small."""
-    right, diagonal, neighbour, tie = equations
+    right, diagonal, neighbour, tie, _ = equations
     for k in found:
         store(right, (k, 0), load(right, (k, 0), 4) / diagonal[k])
         store(tie, (k, 0), load(tie, (k, 0), 4) / diagonal[k])
-    for sweep in range(SWEEPS):
+    for sweep in range(sweeps):
         largest = last = filled(0.0, 4)
-        fading = np.float32(1 - (sweep / SWEEPS) ** 4)  # over-relaxation to the end would leave ripples
+        fading = np.float32(1 - (sweep / sweeps) ** 4)  # over-relaxation to the end would leave ripples
         for k in found:
             own, omega = load(colour, (k, 0), 4), np.float32(1) + fading * (best_omega[k] - np.float32(1))
             change = load(right, (k, 0), 4) - own
@@ -260,7 +272,7 @@ def _solve(found, colour, equations, best_omega):  # type: ignore[no-untyped-def
             last = (own + omega * change) + (omega * tie[k, LEFT]) * last  # any left neighbour is the last one found
             store(colour, (k, 0), last)
             largest = max(largest, abs(last - own))
-        if not any_of(largest >= MAX_LAST_CHANGE):
+        if not any_of(largest >= max_last_change):
             break
 
 

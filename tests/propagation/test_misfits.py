@@ -6,11 +6,19 @@ import numpy as np
 
 from tests.propagation.test_propagate import uniform_flow
 from tests.scenes import box_masks
-from vidinpaint.propagation.propagate import propagate, propagate_once
+from vidinpaint.core.flow_pair import FlowPair
+from vidinpaint.propagation.propagate import LENIENT, propagate, propagate_once
 
 H, W = 80, 140
 MASKS = box_masks(2, H, W, (30, 20, 90, 40)) & np.array([False, True])[:, None, None]
-FLOW = uniform_flow(2, H, W, 0.0)
+
+
+def doubtful(frames: int) -> FlowPair:
+    flow = uniform_flow(frames, H, W, 0.0)
+    return replace(flow, forward_error=flow.forward_error + 2, backward_error=flow.backward_error + 2)
+
+
+FLOW = doubtful(2)
 
 
 def with_thing(brighter: float, ground: np.ndarray | float = 0.2) -> np.ndarray:
@@ -23,7 +31,7 @@ def with_thing(brighter: float, ground: np.ndarray | float = 0.2) -> np.ndarray:
 
 def test_what_would_glow_stays_unknown_and_the_rest_has_its_own_colour() -> None:
     glowing, pixels, unknown = with_thing(0.6), with_thing(0.6), MASKS.copy()
-    propagate_once(glowing, MASKS.copy(), FLOW, 1.0)
+    propagate_once(glowing, MASKS.copy(), FLOW, LENIENT)
     assert glowing[1, 40, 36].min() > 0.4
     propagate(pixels, unknown, FLOW)
     assert unknown[1, 30:50, 30:40].all()
@@ -48,5 +56,18 @@ def test_the_remains_of_an_object_do_not_drive_out_the_background() -> None:
 
 def test_what_both_directions_of_time_show_is_kept() -> None:
     unknown = MASKS[[0, 1, 0]]
-    propagate(with_thing(0.6)[[0, 1, 0]], unknown, uniform_flow(3, H, W, 0.0))
+    propagate(with_thing(0.6)[[0, 1, 0]], unknown, doubtful(3))
+    assert not unknown.any()
+
+
+def test_what_consistent_flow_has_found_is_kept() -> None:
+    unknown = MASKS.copy()
+    propagate(with_thing(0.6), unknown, uniform_flow(2, H, W, 0.0))
+    assert not unknown.any()
+
+
+def test_other_light_all_around_is_no_misfit() -> None:
+    pixels, unknown = with_thing(0.0), MASKS.copy()
+    pixels[1] += 0.2
+    propagate(pixels, unknown, FLOW)
     assert not unknown.any()

@@ -78,10 +78,7 @@ def test_masks_that_stay_in_place_follow_no_object() -> None:
     assert follows_object(np.stack([np.roll(subtitles[0], t, 1) for t in range(40)]))
 
 
-def test_slivers_beside_an_object_leave_no_specks_where_other_frames_show_the_place(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
-    monkeypatch.setattr("vidinpaint.propagation.seams.drop_misfits", lambda *_: False)  # or the control has gaps
+def test_slivers_beside_an_object_leave_no_specks_where_other_frames_show_the_place() -> None:
     truth, frames, masks, flow = _shadowed(depth=0)
     x, y, _, height = OBJECT
     frames[:, y + height - 6 : y + height, x - 3 : x] = 0  # a bit of the object that its mask leaves out

@@ -16,22 +16,22 @@ FLASH = 0.02
 """Correction at both sides of a mask from which on they count alone: before and after a flash, both directions of time
 agree, and hold all other pixels."""
 BESIDE_OBJECT = 0.005  # more where an object's own shade lies along the border, which must not spread
-MAX_REACH = 12.0  # relative to the usual one; the time grows with it
+MIN_REACH, MAX_REACH = 1.5, 12.0  # relative to the usual one; less is not worth the time, which grows with it
+BRIDGED = 8  # pixels of a mask's width through which the usual reach carries all of a change
 
 
-def usual_correction(x: np.ndarray, correction: np.ndarray, step: int) -> float:
-    """That of half of the pixels near the border, from the corrections float32 (N,) of all mask pixels of a frame.
+def light_change(x: np.ndarray, correction: np.ndarray, flow: FlowPair) -> tuple[float, float]:
+    """The usual correction near the border of a frame's masks, and how many times farther corrections are to reach.
 
-    x     int (N,): their columns, in reading order
-    step  see `FlowPair`: in larger frames, fewer of them are near it
+    The reach is 1 or more, and sets in gradually, or the result would flicker.
+
+    x           int (N,): columns of all mask pixels of the frame, in reading order
+    correction  float32 (N,): the largest change of a channel that has closed their seams
+    flow        the larger its step, the larger the frames, and the fewer pixels are near the border
     """
-    sample = np.sort(correction[::SAMPLED])
-    starts = np.flatnonzero(np.diff(x, prepend=-2) != 1)
-    ends_of_rows = min(median(correction[starts]), median(correction[starts - 1]))
-    return float(max(sample[int((1 - 0.5 / step) * len(sample))], 2 * (ends_of_rows - FLASH)))
-
-
-def reach_of(usual: float, flow: FlowPair) -> float:
-    """How many times farther corrections are to reach, 1 or more; it sets in gradually, or the result would flicker."""
-    steady = STEADY + BESIDE_OBJECT * flow.background
-    return min(1 + flow.step * max(0.0, usual - steady) / STEADY, MAX_REACH)
+    sample, starts = np.sort(correction[::SAMPLED]), np.flatnonzero(np.diff(x, prepend=-2) != 1)
+    at_sides = min(median(correction[starts]), median(correction[starts - 1]))
+    usual = float(max(sample[int((1 - 0.5 / flow.step) * len(sample))], 2 * (at_sides - FLASH)))
+    excess = usual - STEADY - BESIDE_OBJECT * flow.background
+    reach = min(1 + flow.step * excess / STEADY, len(x) / len(starts) / BRIDGED, MAX_REACH)
+    return usual, reach if reach >= MIN_REACH else 1.0

@@ -13,7 +13,7 @@ from vidinpaint.propagation.fuse import has_any
 
 PLAIN, PER_CONTRAST = 0.035, 1.2
 """Largest correction of a plain place, and its increase with contrast: texture hides a glow, and is hard to invent."""
-TIMES_USUAL = 4.0  # the `usual_correction` of a frame, which is always allowed: there, the light has changed
+TIMES_USUAL = 4.0  # the usual correction of a frame, which is always allowed: there, the light has changed
 NEAR, AROUND = 5, 15  # sides of the squares in which correction and contrast are averaged, in samples of the flow
 REACH = 8  # samples around a misfit that go with it, so that there is room to complete the thing
 
@@ -31,7 +31,7 @@ def drop_misfits(
 
     y, x        int (N,): rows and columns
     colour      float32 (N, 3) RGB in [0, 1], as the sources have it
-    correction  float32 (N,): the largest change of a channel that has closed the seams; usual: `usual_correction`
+    correction  float32 (N,): the largest change of a channel that has closed the seams; usual: see `light_change`
     step        pixels from one sample of the flow to the next: its errors grow with that
     """
     near, around = NEAR * step | 1, AROUND * step | 1

@@ -33,11 +33,12 @@ def propagate(
     pixels float32 (T, H, W, 3), unknown bool (T, H, W): set to False where a pixel was found. Pixels found in the
     strict round are known to the lenient one. frames: those to complete; the others are only sources.
     luma: see `full_size_luma.py`; default: there is none.
+    Only the lenient round drops misfits: in the strict one, parts of faces were lost with them.
     The second round is left out where it would find next to nothing, as before a camera at rest; see `FEW`.
     Returns the strain, see `drop_strained`.
     """
     strain, wanted = np.zeros(unknown.shape, np.uint8), np.count_nonzero(unknown[frames])
-    propagate_once(pixels, unknown, flow, STRICT, frames, strain, luma=luma, must_fit=True)
+    propagate_once(pixels, unknown, flow, STRICT, frames, strain, luma=luma)
     if np.count_nonzero(unknown[frames]) < (1 - FEW) * wanted or _is_inconsistent(flow, unknown):
         propagate_once(pixels, unknown, flow, LENIENT, frames, strain, luma=luma, must_fit=True)
     return strain

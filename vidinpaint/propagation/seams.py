@@ -21,7 +21,7 @@ from vidinpaint.numerics.simd import any_of, filled, load, prefetch, store
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.numerics.warping import AHEAD, all_known, sample_colour
 from vidinpaint.propagation.fuse import has_any, has_both
-from vidinpaint.propagation.local_light import reach_of, usual_correction
+from vidinpaint.propagation.local_light import light_change
 from vidinpaint.propagation.misfits import drop_misfits
 from vidinpaint.propagation.trace import Candidates
 
@@ -121,10 +121,10 @@ def close_seams(
             return
         correction = solve(t, own, 1.0)
         y, x = mask_pixels.y[own], mask_pixels.x[own]
-        usual = usual_correction(x, correction, flow.step)
+        usual, reach = light_change(x, correction, flow)
         correction *= ~has_both(weights[own]) | (difference[own] > AGREEMENT)  # what both confirm is no misfit
         has_dropped = may_drop and drop_misfits(y, x, target[own], correction, usual, weights[own], flow.step)
-        if (reach := reach_of(usual, flow)) > 1 or has_dropped:
+        if reach > 1 or has_dropped:
             solve(t, own, reach)
 
     in_threads(close, np.flatnonzero(np.diff(mask_pixels.offsets)).tolist())

@@ -10,7 +10,7 @@ from tests.scenes import texture
 from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.core.clip import Clip
 from vidinpaint.core.errors import SettingError
-from vidinpaint.core.flow_pair import FlowPair
+from vidinpaint.core.flow_pair import NOT_FOLLOWED, FlowPair
 from vidinpaint.core.window import Box, Plan, Window
 from vidinpaint.inpainters.interface import inpaint_array
 from vidinpaint.inpainters.pde.coherence import Coherence
@@ -40,12 +40,13 @@ def inpainted(
     more: int = 0,
     restless: bool = False,
     later_mask: np.ndarray = MASK,
+    error: float = 0.0,
 ) -> Canvas:
     """Four static frames with a mask 16 pixels wide, of which `columns` were propagated; the rest is inpainted.
 
     thin: whether the mask counts as a thin one, such as letters.
     more: frames that another window inpaints in the same shot; later_mask: theirs.
-    restless: whether the flow bends the picture.
+    restless: whether the flow bends the picture; error: its forward-backward error.
     """
     source = np.where(MASK, np.uint8(Source.UNFILLED), np.uint8(Source.ORIGINAL))
     source[20:36, 24 : 24 + columns] = Source.PROPAGATED
@@ -54,7 +55,7 @@ def inpainted(
     clip: Clip = ArrayReader(eight_bit).read(np.arange(T), 0, T)
     flow = np.zeros((T - 1, H, W, 2), np.float32)
     flow[..., 1] = restless * 0.5 * np.sin(np.arange(W) / 2)
-    pair = FlowPair(flow, -flow, flow[..., 0], flow[..., 0], np.full(T - 1, not restless))
+    pair = FlowPair(flow, -flow, flow[..., 0] + error, flow[..., 0] + error, np.full(T - 1, not restless))
     references = ReferenceSet(
         lambda _: shot_frames, image_synthesis("telea", {}, 1.0), any(one.is_plate for one in shot_frames)
     )
@@ -69,6 +70,16 @@ def inpainted(
     timeline = Timeline(plan.pts, plan.time_base, plan.shots, np.zeros(T + more, np.float32))
     masks = Masks([Interval(0, T, MASK, (), 0), Interval(T, T + more, later_mask, (), 0)], [])
     return stage(clip, masks.read(0, T), Box(0, 0, W, H), plan, window, canvas, pair, references, timeline, masks)
+
+
+def test_a_restless_window_uses_the_method_of_the_stage() -> None:
+    one, other = (inpainted(Inpaint(method=name), 0, [], more=3, restless=True) for name in ("harmonic", "telea"))
+    assert np.abs(one.pixels - other.pixels).max() > 0.02
+
+
+def test_all_key_frames_take_a_plate_where_flow_leads_nowhere() -> None:
+    plate = replace(ShotFrame.of(40, SCENE, np.zeros_like(MASK)), is_plate=True)
+    assert np.abs(inpainted(Inpaint(spacing=1), 0, [plate], error=NOT_FOLLOWED).pixels - SCENE).max() < 0.02
 
 
 def test_amid_things_that_move_only_a_mask_that_moves_or_a_plate_needs_distant_frames() -> None:

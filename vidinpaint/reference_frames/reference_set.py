@@ -110,10 +110,10 @@ class ReferenceSet:
         self._alignments = _Alignments(found)
 
     def only_plates(self) -> "ReferenceSet | None":
-        """The clean plates alone, for a window that has followed the whole shot itself; None if there are none."""
+        """The clean plates alone, for a window that needs no other frames of the shot; None if there are none."""
         if not self.has_plates:
             return None
-        return ReferenceSet(lambda steps: [frame for frame in self._read(steps) if frame.is_plate], self.synthesise)
+        return ReferenceSet(lambda steps: [one for one in self._read(steps) if one.is_plate], self.synthesise, True)
 
     @cached_property
     def frames(self) -> tuple[ReferenceFrame, ...]:

@@ -97,9 +97,11 @@ class Inpaint(UsesInpainters):
         synthesise = image_synthesis(self.method, self.options, self.detail, self.curation)
         references = None  # frames beside a subtitle have shown what can be found; a black bar must get no picture
         if lacks_much(propagated, is_thin) and not (is_subtitle or timeline.in_bar(crop)):
-            references, is_alone = reference_frames, has_seen_all(propagated, is_thin, window, plan)
-            if is_alone or nothing_lasts(propagated, own_flow, masks, crop, plan.shots[window.shot]):
+            references = reference_frames
+            if has_seen_all(propagated, is_thin, window, plan):
                 references, synthesise = reference_frames.only_plates(), reference_frames.synthesise
+            elif nothing_lasts(propagated, own_flow, masks, crop, plan.shots[window.shot]):
+                references = reference_frames.only_plates()
         owned = clip.cut(window.start, window.stop)
         key_frames = _KeyFrames(owned, mask[window.owned], crop, propagated.luma, references, synthesise)
         completed = self._completed(propagated, own_flow, key_frames, is_thin, is_subtitle)

@@ -12,10 +12,10 @@ from vidinpaint.numerics.median import median
 
 SAMPLED = 7  # step between the pixels that are looked at
 STEADY = 0.005  # usual correction up to which the light has not changed
+BESIDE_OBJECT = 0.005  # more where an object's own shade lies along the border, which must not spread
 FLASH = 0.02
 """Correction at both sides of a mask from which on they count alone: before and after a flash, both directions of time
 agree, and hold all other pixels."""
-BESIDE_OBJECT = 0.005  # more where an object's own shade lies along the border, which must not spread
 MIN_REACH, MAX_REACH = 1.5, 12.0  # relative to the usual one; less is not worth the time, which grows with it
 BRIDGED = 8  # pixels of a mask's width through which the usual reach carries all of a change
 

@@ -23,6 +23,7 @@ from vidinpaint.stages.reference_frames import CompleteWithoutShadows
 from vidinpaint.stages.replaced_surroundings import MeetSurroundings
 from vidinpaint.stages.resting import FindMoving, PropagateAtRest
 from vidinpaint.stages.scan import Scan
+from vidinpaint.stages.shading import MatchShading
 from vidinpaint.stages.shadows import ChooseShadows, FindShadows, IncludeShadows, LiftShadow, MatchExposureOnce
 from vidinpaint.stages.things_behind import ShowThingsBehind
 
@@ -43,7 +44,8 @@ graph = Graph(
     covered=CropOverlays(),
     crop_mask=CropMaskAndOverlays(),
     frames=CropFrames(),
-    exposure=MatchExposureOnce(),
+    overall_exposure=MatchExposureOnce(),
+    exposure=MatchShading(),
     original=KeepOriginal(),
     compensated=CompensateExposure(),
     at_rest=PropagateAtRest(),

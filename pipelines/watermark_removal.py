@@ -18,6 +18,7 @@ from vidinpaint.stages.reference_frames import CompleteReferenceFrames
 from vidinpaint.stages.resting import FindMoving, PropagateAtRest
 from vidinpaint.stages.scan import Scan
 from vidinpaint.stages.sequences import JOIN_AND_WRITE
+from vidinpaint.stages.shading import MatchShading
 from vidinpaint.stages.unblend import CropUnblended, CropUnknown, FuseUnblended, Unblend
 
 graph = Graph(
@@ -34,7 +35,8 @@ graph = Graph(
     unblended=Unblend(),
     crop_mask=CropUnknown(),
     frames=CropUnblended(),
-    exposure=MatchExposure(),
+    overall_exposure=MatchExposure(),
+    exposure=MatchShading(),
     compensated=CompensateExposure(),
     at_rest=PropagateAtRest(),
     moving=FindMoving(),

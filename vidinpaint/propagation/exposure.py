@@ -18,6 +18,7 @@ from vidinpaint.core.window import Box
 from vidinpaint.numerics.channels import pixels_in
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.propagation.exposure_change import Change, Motion, Thumbnail, change_between
+from vidinpaint.propagation.shading.gains import Shading
 from vidinpaint.propagation.vignetting import flattening
 
 DISTANCES = (1, 3)
@@ -40,12 +41,14 @@ class Levels:
     gain, offset  float32 (T, 3), per channel; exactly 1 and 0 for frames that already have that exposure
     vignetting    its strength, see `vignetting_of`. Default: 0
     flat          float32 (h, w, 3): the gain that undoes it after that, see `placed`. Default: None, none is applied
+    shading       the passing shadows that are taken out last. Default: None, there are none
     """
 
     gain: np.ndarray
     offset: np.ndarray
     vignetting: float = 0.0
     flat: np.ndarray | None = None
+    shading: Shading | None = None
 
     def __post_init__(self) -> None:
         if self.gain.shape != self.offset.shape or self.gain.shape[1:] != (3,):
@@ -58,7 +61,8 @@ class Levels:
 
     def cut(self, frames: slice) -> "Levels":
         """The levels of these frames only."""
-        return replace(self, gain=self.gain[frames], offset=self.offset[frames])
+        shading = self.shading and self.shading.cut(frames)
+        return replace(self, gain=self.gain[frames], offset=self.offset[frames], shading=shading)
 
     def placed(self, box: Box, frame: tuple[int, int], shape: tuple[int, ...]) -> "Levels":
         """The levels of pictures (h, w) that show a box of frames of (width, height) pixels, with their vignetting."""
@@ -66,7 +70,8 @@ class Levels:
 
     def part(self, box: Box) -> "Levels":
         """The levels of a box in those pictures."""
-        return self if self.flat is None else replace(self, flat=self.flat[box.slices])
+        flat = None if self.flat is None else self.flat[box.slices]
+        return replace(self, flat=flat, shading=self.shading and self.shading.part(box))
 
     @property
     def changed(self) -> np.ndarray:
@@ -82,6 +87,8 @@ class Levels:
         in_threads(level, self.changed)
         if (flat := self.flat) is not None:
             in_threads(lambda frame: np.multiply(frame, flat, out=frame), frames)
+        if self.shading:
+            self.shading.remove(frames)
 
     def restore(self, frames: np.ndarray) -> None:
         """The reverse of `level`; colours are limited to [0, 1]."""
@@ -90,6 +97,8 @@ class Levels:
             line = np.column_stack([np.eye(3), -self.offset[t]]) / self.gain[t, :, None]
             np.clip(cv2.transform(frames[t], line), 0, 1, out=frames[t])
 
+        if self.shading:
+            self.shading.restore(frames)
         if (flat := self.flat) is not None:
             in_threads(lambda frame: np.minimum(frame / flat, 1, out=frame), frames)
         in_threads(restore, self.changed)

@@ -1,6 +1,7 @@
 """Removes what the masks cover: propagates the background along the motion, synthesises once what no frame shows."""
 
 from vidinpaint.core.graph import Graph
+from vidinpaint.stages.blur import MatchBlur
 from vidinpaint.stages.check import Check
 from vidinpaint.stages.composite import Composite
 from vidinpaint.stages.crop import CropFrames
@@ -56,7 +57,8 @@ graph = Graph(
     steady=ReduceFlicker(),
     seamless=MeetSurroundings(),
     whole=ShowThingsBehind(),
-    inpainted=RestoreExposure(),
+    restored=RestoreExposure(),
+    inpainted=MatchBlur(),
     with_grain=Finish(),
     finished=LiftShadow(),
     checked=Check(),

@@ -1,6 +1,7 @@
 """Removes marks and text: un-blends what is half-transparent, and propagates or synthesises only the rest."""
 
 from vidinpaint.core.graph import Graph
+from vidinpaint.stages.blur import MatchBlur
 from vidinpaint.stages.check import Check
 from vidinpaint.stages.decode import Decode
 from vidinpaint.stages.detect import Detect
@@ -45,7 +46,8 @@ graph = Graph(
     completed=Inpaint(),
     steady=ReduceFlicker(),
     whole=FuseUnblended(),
-    inpainted=RestoreExposure(),
+    restored=RestoreExposure(),
+    inpainted=MatchBlur(),
     finished=Finish(),
     checked=Check(retries=False),  # under thin marks they gain nothing, at up to three times the time
     **JOIN_AND_WRITE,

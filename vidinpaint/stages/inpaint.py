@@ -22,6 +22,7 @@ from vidinpaint.masks.masks import Masks
 from vidinpaint.numerics.channels import pixels_where
 from vidinpaint.numerics.resampling import block_means, repeated
 from vidinpaint.planning.timeline import Timeline
+from vidinpaint.propagation.blurriness import blurriness
 from vidinpaint.propagation.detail import with_detail
 from vidinpaint.propagation.full_size_luma import luma_codes
 from vidinpaint.propagation.synthesise import synthesise_remaining
@@ -40,6 +41,7 @@ from vidinpaint.stages.uses_inpainters import (
 from vidinpaint.video.pixels.colour import luma_of, rgb_from_planes
 
 DISTURBED = 0.05  # share of a mask that something passes, at which a frame counts half as a key frame
+BLURRED = 0.9  # by which a blurred frame counts less
 PATCHES, MOVING_PATCHES, LINES = "patchmatch", "video_patchmatch", "coherence"
 AT_ONCE, MAX_AT_ONCE = 4, 1_000_000  # key frames that are synthesised at the same time, and their pixels
 MAX_MOVING = 1_000_000  # pixels of all frames of a crop whose motion is synthesised; a core takes two minutes
@@ -117,9 +119,10 @@ class Inpaint(UsesInpainters):
         at_once = several.at_once if is_thread_safe(remainder) else 1
         if is_rough and propagated.block == 1:
             remainder = partial(at_half_size, remainder)
+        preference = key_frames.preference() * _calm(propagated, flow) * _sharp(propagated, key_frames.clip)
         origin = synthesise_remaining(
             propagated.pixels, propagated.unfilled, flow, key_frames, None if is_subtitle else remainder,
-            propagated.doubted, key_frames.preference() * _calm(propagated, flow), propagated.strain, propagated.luma,
+            propagated.doubted, preference, propagated.strain, propagated.luma,
             0 if is_subtitle else self.spacing, at_once, several,
         )  # fmt: skip
         source = propagated.source_with(Source.SYNTHESISED, propagated.unfilled)
@@ -216,6 +219,12 @@ def _calm(canvas: Canvas, flow: FlowPair) -> np.ndarray | float:
     """float64 (T,): weights of the frames, low where something passes a mask that stays."""
     region = flow.passing_pixels(*canvas.source.shape[1:]) if flow.with_passing else None
     return 1.0 if region is None else 1 / (1 + disturbed_shares(region, canvas.inpainted) / DISTURBED)
+
+
+def _sharp(canvas: Canvas, clip: Clip) -> np.ndarray:
+    """float32 (T,): weights of the frames, low where they are blurred: what is synthesised there stays blurred."""
+    blurred = blurriness(canvas.pixels, canvas.inpainted, min(clip.width, clip.height) // canvas.block)
+    return np.asarray(1 - BLURRED * blurred.mean(1))
 
 
 def _prevailing(source: np.ndarray) -> Source:

@@ -50,6 +50,27 @@ def under_lamps(frames: np.ndarray) -> np.ndarray:
     return np.stack([(one * (0.75 + 0.25 * np.sin(phase + t / 4))).astype(np.uint8) for t, one in enumerate(frames)])
 
 
+def under_shadows(frames: np.ndarray) -> np.ndarray:
+    """The same with soft, bluish shadows that cross them at 5 pixels a frame, as those of passers-by."""
+    scale = frames.shape[1] / HEIGHT
+    y, x = np.indices(frames.shape[1:3]) / scale
+
+    def light(t: int) -> np.ndarray:
+        shadow = abs((x - 0.4 * y + 9 * np.sin(y / 22 + t / 5) + 5 * t) % 230 - 115) < 28 + 8 * np.sin(y / 31)
+        return np.asarray(1 - cv2.GaussianBlur(shadow * 1.0, (0, 0), 3 * scale)[..., None] * (0.4, 0.37, 0.32))
+
+    return np.stack([np.rint(one * light(t)).astype(np.uint8) for t, one in enumerate(frames)])
+
+
+def out_of_focus(frames: np.ndarray) -> np.ndarray:
+    """The same with a focus that is lost around frame 22, and found again."""
+    sigmas = 0.1 + 2.2 * frames.shape[1] / HEIGHT * np.exp(-(((np.arange(len(frames)) - 22) / 7) ** 2))
+    return np.stack([cv2.GaussianBlur(one, (0, 0), sigma) for one, sigma in zip(frames, sigmas)])
+
+
+DISTURBANCES = {"lamps": under_lamps, "shadows": under_shadows, "focus": out_of_focus}
+
+
 def load_masks(folder: Path, frames: int) -> np.ndarray:
     """bool (T, HEIGHT, WIDTH)."""
     paths = sorted(folder.glob("*.png"))[:frames]

@@ -19,7 +19,7 @@ from pathlib import Path
 
 import cv2
 import numpy as np
-from cases import BLIND, clip_paths, load_clip, load_prototype, masks_of, scaled_masks, shared_folder, under_lamps
+from cases import BLIND, DISTURBANCES, clip_paths, load_clip, load_prototype, masks_of, scaled_masks, shared_folder
 from contact_sheet import contact_sheet
 from tqdm import tqdm
 
@@ -94,7 +94,7 @@ def main() -> None:
     parser.add_argument("--resume", action="store_true", help="keep the cases that the result already has")
     parser.add_argument("--one-each", action="store_true", help="one kind of mask for each clip")
     parser.add_argument("--only-ours", action="store_true", help="keep the other methods' figures of the result")
-    parser.add_argument("--lamps", action="store_true", help="under changing coloured light; give another --result")
+    parser.add_argument("--disturb", choices=DISTURBANCES, help="imposed on the clips; give another --result")
     options = parser.parse_args()
     shared = shared_folder(options.shared)
     first_script = load_prototype(shared)
@@ -123,7 +123,7 @@ def main() -> None:
             method(*warm_up)
     for clip, kind in tqdm(cases, unit="case"):
         frames = load_clip(paths[clip], options.frames, width, height)
-        frames = under_lamps(frames) if options.lamps else frames
+        frames = DISTURBANCES[options.disturb](frames) if options.disturb else frames
         masks = scaled_masks(masks_of(kind, clips, len(frames)), frames.shape[2], frames.shape[1])
         measured, results = {"vidinpaint": ours} if (clip, kind) in rows else methods, {}
         size = f"{frames.shape[2]}x{frames.shape[1]}"

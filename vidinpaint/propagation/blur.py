@@ -9,7 +9,7 @@ from functools import cache
 import cv2
 import numpy as np
 
-from vidinpaint.numerics.channels import channel_mean, per_channel, pixels_where
+from vidinpaint.numerics.channels import channel_max, channel_mean, per_channel, pixels_where
 from vidinpaint.numerics.morphology import bounding_box, dilate
 from vidinpaint.numerics.resampling import block_any, block_means, enlarged
 from vidinpaint.numerics.threads import in_threads
@@ -34,7 +34,7 @@ def match_blur(pixels: np.ndarray, masks: np.ndarray, lines: int) -> None:
                 region = (t, *box.expanded(AROUND * block, AROUND * block, *masks.shape[:0:-1]).slices)
                 pixels[region] = _in_blocks(pixels[region], masks[region], blurred[t], block)
 
-    in_threads(match, np.flatnonzero(blurred.any(1)))
+    in_threads(match, np.flatnonzero(blurred.any(1)).tolist())
 
 
 def _in_blocks(picture: np.ndarray, mask: np.ndarray, strengths: np.ndarray, block: int) -> np.ndarray:
@@ -50,15 +50,17 @@ def _smoothed(picture: np.ndarray, mask: np.ndarray, strengths: np.ndarray) -> n
     box = bounding_box(dilate(mask, REACH, "square"))
     if not (box and around.any()):
         return picture
-    grey, result = channel_mean(picture), picture.copy()
-    contrast, inner, steps = PLAIN + _contrast(grey), result[box.slices], []
+    contrast, result = PLAIN + _contrast(channel_mean(picture)), picture.copy()
+    inner, steps = result[box.slices], []
     for way in np.flatnonzero(strengths):
         kernel = _detail_filter(*DIRECTIONS[way])
-        usual = np.float32(np.quantile((np.abs(cv2.filter2D(grey, -1, kernel)) / contrast)[around], USUAL))
+        usual = np.float32(
+            np.quantile((channel_max(np.abs(cv2.filter2D(picture, -1, kernel))) / contrast)[around], USUAL)
+        )
         steps.append((kernel, usual * contrast[box.slices] + TINY, strengths[way] * mask[box.slices]))
     for kernel, limit, strength in ROUNDS * steps:
         detail = cv2.filter2D(inner, -1, kernel)
-        inner -= detail * per_channel(strength * (1 - limit / np.maximum(np.abs(channel_mean(detail)), limit)))
+        inner -= detail * per_channel(strength * (1 - limit / np.maximum(channel_max(np.abs(detail)), limit)))
     return result
 
 

@@ -5,7 +5,8 @@ a gain and an offset. Pixels propagated between such frames would show, and thei
 estimated between neighbouring frames and frames a few apart, the frames are levelled before anything is estimated on
 them, and inpainted pixels are restored to the exposure of their frame.
 
-Around objects, so is the vignetting of the lens. Other changes in a part of the picture are left to `seams.py`.
+Around objects, so is the vignetting of the lens; around masks that stay, passing shadows (`shading/`). Other changes in
+a part of the picture are left to `seams.py`.
 """
 
 from collections.abc import Sequence

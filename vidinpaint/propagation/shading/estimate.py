@@ -15,7 +15,7 @@ from vidinpaint.core.canvas import InpaintImage
 from vidinpaint.numerics.channels import channel_max, per_channel, pixels_where
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.local_mean import local_mean
-from vidinpaint.numerics.morphology import dilate, parts_at
+from vidinpaint.numerics.morphology import areas, dilate, parts_at
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.propagation.shading.difference import DEEPEST, NOISE, Difference, difference, keeps_texture
 from vidinpaint.propagation.shading.gains import BLACK
@@ -55,17 +55,15 @@ def estimate_shading(frames: np.ndarray, masks: np.ndarray, along_lines: Inpaint
 
 
 def _light_passes(differences: Sequence[Difference], masks: np.ndarray) -> bool:
-    ground, counts = [], np.zeros(4, np.int64)
-    for (_, size, is_ground, textured, kept), mask in zip(differences, masks):
-        beside, around = (dilate(mask, distance) & ~mask for distance in (BESIDE, AROUND))
-        if beside.any():
-            changed = around & (size > VISIBLE)
-            shaded = changed & is_ground
-            ground.append(is_ground[around].mean())
-            if shaded[beside].mean() >= MIN_SHADED:
-                counts += [np.count_nonzero(each) for each in (changed, shaded, shaded & kept, shaded & textured)]
-    changed, shaded, kept, textured = counts
-    return bool(keeps_texture(kept, textured) and shaded >= MIN_LIGHT * changed and np.median(ground) >= MIN_GROUND)
+    """Whether in some frames much has changed beside the masks, bool (T, h, w), and that is light."""
+    size, is_ground, textured, kept = map(np.stack, zip(*(one[1:] for one in differences)))
+    beside, around = (dilate(masks, distance) & ~masks for distance in (BESIDE, AROUND))
+    changed = around & (size > VISIBLE)
+    changed[areas(changed & is_ground & beside) < MIN_SHADED * areas(beside)] = False
+    shaded, is_masked = changed & is_ground, around.any((1, 2))
+    if shaded.sum() < MIN_LIGHT * changed.sum() or not keeps_texture(kept[shaded].sum(), textured[shaded].sum()):
+        return False
+    return bool(np.median(areas(is_ground & around)[is_masked] / areas(around)[is_masked]) >= MIN_GROUND)
 
 
 def _light(of_frame: Difference, mask: np.ndarray, along_lines: InpaintImage) -> np.ndarray:

@@ -19,7 +19,7 @@ from vidinpaint.numerics.morphology import dilate
 
 FINE, COARSE = 0.8, 2.5  # pixels: sigma of the blur that removes fine detail, and all detail
 WIDE = 6.0  # the same for the light of a sample
-CONTRAST = 400  # grey levels for a logarithm of 1, in the pictures whose corners are followed
+CONTRAST, FAINT = 40, 0.005  # where corners are followed: grey levels of the usual detail; detail that counts half
 CORNERS, FEWEST, PATCH = 60, 8, 15  # at most and at least; pixels along the side of each
 AT_REST, MAX_ERROR = 0.1, 0.3  # pixels by which a corner moves, and by which it misses the motion of the camera
 MIN_SEEN = 3  # samples that must show a place
@@ -87,7 +87,9 @@ def _in_light_of(model: Logs, frame: Logs) -> Logs:
 def _codes(frame: Logs) -> np.ndarray:
     """uint8 (h, w): the picture without its finest detail, which a shift changes, and without its light."""
     fine, coarse = (local_mean(channel_mean(frame.values), frame.known, sigma) for sigma in (FINE, COARSE))
-    return np.asarray(np.clip(128 + CONTRAST * frame.known * (fine - coarse), 0, 255), np.uint8)
+    band = frame.known * (fine - coarse)
+    even = band / (cv2.GaussianBlur(np.abs(band), (0, 0), COARSE) + FAINT)  # or the edge of a shadow would count most
+    return np.asarray(np.clip(128 + CONTRAST * even, 0, 255), np.uint8)
 
 
 def _corners(frame: Logs) -> np.ndarray:

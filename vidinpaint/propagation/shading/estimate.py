@@ -22,11 +22,12 @@ from vidinpaint.propagation.shading.gains import BLACK
 from vidinpaint.propagation.shading.ground import FINE, Ground, Logs
 
 SAMPLES, EVERY = 15, 4  # frames of which the ground is the median; step between those that are searched
-VISIBLE = 0.08  # logarithm of a change of the light that closing the seams does not hide
+VISIBLE, DEEP = 0.08, 0.2  # logarithms of a change of the light; closing the seams does as well with one less deep
 BESIDE, AROUND = 4, 12  # pixels from a mask
-MIN_SHADED = 0.15  # of the pixels beside a mask, in a frame that counts
+MIN_SHADED = 0.15  # of the pixels beside a mask, which lie so deep in a frame that counts
 MIN_LIGHT = 0.4  # of all that has changed around the mask in such frames
 MIN_GROUND = 0.5  # of the pixels around the mask, in most frames: else the camera moves, or all that it shows
+MIN_RESTING = 0.7  # the same of all fine detail, which keeps its sign; a road and flames had .62 and .66
 EDGE = np.ones((7, 7), np.uint8)  # a ratio between those of the ground so near is the sharp edge of a shadow
 
 
@@ -55,15 +56,23 @@ def estimate_shading(frames: np.ndarray, masks: np.ndarray, along_lines: Inpaint
 
 
 def _light_passes(differences: Sequence[Difference], masks: np.ndarray) -> bool:
-    """Whether in some frames much has changed beside the masks, bool (T, h, w), and that is light."""
+    """Whether in some frames much has changed beside the masks, bool (T, h, w), that is light, and the ground rests."""
     size, is_ground, textured, kept = map(np.stack, zip(*(one[1:] for one in differences)))
     beside, around = (dilate(masks, distance) & ~masks for distance in (BESIDE, AROUND))
     changed = around & (size > VISIBLE)
-    changed[areas(changed & is_ground & beside) < MIN_SHADED * areas(beside)] = False
-    shaded, is_masked = changed & is_ground, around.any((1, 2))
-    if shaded.sum() < MIN_LIGHT * changed.sum() or not keeps_texture(kept[shaded].sum(), textured[shaded].sum()):
-        return False
-    return bool(np.median(areas(is_ground & around)[is_masked] / areas(around)[is_masked]) >= MIN_GROUND)
+    changed[_shares(is_ground & (size > DEEP), beside) < MIN_SHADED] = False
+    shaded = changed & is_ground
+    return bool(
+        keeps_texture(kept[shaded].sum(), textured[shaded].sum())
+        and shaded.sum() >= MIN_LIGHT * changed.sum()
+        and np.median(_shares(is_ground, around)[around.any((1, 2))]) >= MIN_GROUND
+        and kept[textured & ~masks].mean() >= MIN_RESTING
+    )
+
+
+def _shares(some: np.ndarray, region: np.ndarray) -> np.ndarray:
+    """float64 (T,): of some pixels in the region of each frame; both bool (T, h, w)."""
+    return np.asarray(areas(some & region) / np.maximum(areas(region), 1))
 
 
 def _light(of_frame: Difference, mask: np.ndarray, along_lines: InpaintImage) -> np.ndarray:

@@ -38,6 +38,15 @@ def test_what_is_blurred_already_stays() -> None:
     assert np.abs(pixels - truth).mean(where=MASKS[..., None]) < 0.5 / 255
 
 
+def test_the_only_sharp_thing_stays_sharp_while_it_is_behind_the_mask() -> None:
+    truth = np.repeat(cv2.GaussianBlur(WALL[0], (0, 0), 4)[None], T, 0)
+    for t, frame in enumerate(truth):
+        frame[40:56, 8 + 12 * t : 24 + 12 * t] = np.random.default_rng(0).random((16, 16, 1))
+    pixels = truth.copy()
+    match_blur(pixels, MASKS, 240)
+    assert np.array_equal(pixels, truth)
+
+
 def test_a_fade_and_a_pan_are_no_blur() -> None:
     fade = WALL * np.linspace(1, -0.5, T, dtype=np.float32).clip(0)[:, None, None, None]
     assert not blurriness(fade, MASKS, 240).any()

@@ -10,7 +10,7 @@ Every 1000 steps it prints the share of the error that remains in the held-out e
 
 import numpy as np
 import torch
-from correction_network import BRANCH, blocks, doubling
+from small_unet import SmallUnet
 from torch import Tensor, nn
 from training_loop import Task, train
 
@@ -18,35 +18,13 @@ from vidinpaint.flow.alternatives import COUNT
 from vidinpaint.flow.correction import CHANNELS
 
 BATCH = 16
-WIDTHS = 32, 48, 64  # channels at the full and half the size, at a quarter, and at an eighth
 SMALL, LARGE = 0.1, 2.0  # pixels: errors between these count relative to those before; larger ones are hopeless
 PLAIN = 5.0  # squared grey levels per pixel that are added to any texture
 
 
-class MotionNetwork(nn.Module):
-    """(B, CHANNELS, H, W) -> (B, COUNT + 2, H, W), see `vidinpaint.flow.correction`; sides are multiples of 8."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        fine, middle, coarse = WIDTHS
-        self.first = nn.Sequential(nn.Conv2d(CHANNELS, fine, 1), nn.BatchNorm2d(fine), nn.ReLU())
-        self.to_half = nn.Sequential(nn.Conv2d(fine, fine, 2, 2), *blocks(fine, 1))
-        self.to_quarter = nn.Sequential(nn.Conv2d(fine, middle, 2, 2), *blocks(middle, 1))
-        self.at_eighth = nn.Sequential(nn.Conv2d(middle, coarse, 2, 2), *blocks(coarse, 2), *doubling(coarse, middle))
-        self.from_quarter = nn.Sequential(*blocks(middle, 2), *doubling(middle, fine))
-        self.from_half = nn.Sequential(*blocks(fine, 1), *doubling(fine, fine))
-        self.last = nn.Conv2d(fine, COUNT + 2, 1, bias=False)
-        nn.init.zeros_(self.last.weight)
-
-    def hidden(self) -> tuple[nn.Module, ...]:
-        return self.first, self.to_half, self.to_quarter, self.at_eighth, self.from_quarter, self.from_half
-
-    def forward(self, given: Tensor) -> Tensor:
-        full = self.first(given)
-        half = self.to_half(full)
-        quarter = self.to_quarter(half)
-        found = self.from_half(half + self.from_quarter(quarter + self.at_eighth(quarter)))
-        return BRANCH * self.last(torch.relu(full + found))
+def motion_network() -> nn.Module:
+    """See `vidinpaint.flow.correction`."""
+    return SmallUnet(CHANNELS, COUNT + 2, widths=(32, 32, 48, 64), depths=(1, 1, 2, 2, 1))
 
 
 def errors(network: nn.Module, examples: Tensor) -> tuple[Tensor, Tensor]:
@@ -97,4 +75,4 @@ def validate(network: nn.Module, examples: list[np.ndarray]) -> str:
 
 
 if __name__ == "__main__":
-    train(Task("motion", 30000, 2e-3, CHANNELS, MotionNetwork, loss, validate), __doc__)
+    train(Task("motion", 30000, 2e-3, CHANNELS, motion_network, loss, validate), __doc__)

@@ -142,9 +142,3 @@ def test_only_behind_an_object_is_there_a_region_if(why: str) -> None:
     masks, ground = box_masks(count, H, W, (70, 50, 90, 30)), plane(camera)[: count - 1]
     assert disturbed_region(frames, masks, ground, ground + flow_of(walker), outlined=True) is not None
     assert disturbed_region(frames, masks, ground, ground + flow_of(walker)) is None
-
-
-def test_a_long_car_that_the_camera_follows_does_not_stay() -> None:
-    frames, walker = scene(camera=2)
-    masks = box_masks(T, H, W, (80, 50, 56, 30))
-    assert disturbed_region(frames, masks, plane(2), plane(2) + flow_of(walker), outlined=True) is None

@@ -77,10 +77,6 @@ def first_flow(
         return _without_choice(_flow_pair(forward, backward, still))
     alone, reaching = None, np.inf
     background = plane_flows(around, masks) if follows or layers else []
-    if layers and method.completes:
-        region = disturbed_region(frames, masks, background[0], forward, outlined)
-        if region is not None:
-            return _without_choice(_in_layers(around, background, masks, region, follows))
     if follows:
         measured = masks[:-1] & ~still[:, None, None]
         reaching = reaching_out(forward, background[0], measured, outlined)
@@ -89,9 +85,13 @@ def first_flow(
             background.clear()  # large
             background = plane_flows(around, masks, plain)
             reaching = reaching_out(forward, background[0], measured, outlined, plain)
-        if reaching < MOST_REACHING:
-            passing = passing_things(forward, backward, background, masks, still)
-            alone = _background_alone(around, background, masks, passing, method.completes)
+    if layers and method.completes:
+        region = disturbed_region(frames, masks, background[0], forward, outlined)
+        if region is not None:
+            return _without_choice(_in_layers(around, background, masks, region, follows))
+    if reaching < MOST_REACHING:
+        passing = passing_things(forward, backward, background, masks, still)
+        alone = _background_alone(around, background, masks, passing, method.completes)
     del background  # large
     if alone and reaching < HARDLY_REACHING:
         if method.completes and (not outlined or np.median(lengths(alone.camera[0])) < SLOW_CAMERA):

@@ -1,6 +1,7 @@
 """What compression leaves of a plain road moves with the car on it, and does not tell how the background moves."""
 
 import numpy as np
+import pytest
 
 from tests.scenes import box_masks, pan, texture
 from vidinpaint.flow.estimate import first_flow
@@ -28,4 +29,11 @@ def test_the_road_is_plain_unless_most_of_the_picture_is() -> None:
 def test_the_background_under_a_car_moves_as_the_houses_do() -> None:
     flow = first_flow(MaskedDis(), street(60), MASKS).background
     assert flow.background
+    assert np.abs(flow.forward[MASKS[:-1]] - (-SPEED, 0)).mean() < 0.2
+
+
+def test_so_it_does_where_something_passes_in_a_second_layer(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("vidinpaint.flow.estimate.disturbed_region", lambda *_: box_masks(T, H, W, (50, 50, 40, 30)))
+    flow = first_flow(MaskedDis(), street(60), MASKS, layers=True).background
+    assert flow.with_passing is not None
     assert np.abs(flow.forward[MASKS[:-1]] - (-SPEED, 0)).mean() < 0.2

@@ -18,14 +18,21 @@ from vidinpaint.stages.mask import OpenMasks, ReadMask
 from vidinpaint.stages.mask_fit import FitMasks, MeasureFit
 from vidinpaint.stages.original import KeepOriginal
 from vidinpaint.stages.overlays import CropMaskAndOverlays, CropOverlays, FindOverlays, RestoreOverlays
-from vidinpaint.stages.plan import MakePlanWithBlocks
+from vidinpaint.stages.plan import MakePlanWithShadows
 from vidinpaint.stages.propagate import Propagate
 from vidinpaint.stages.reference_frames import CompleteWithoutShadows
 from vidinpaint.stages.replaced_surroundings import MeetSurroundings
 from vidinpaint.stages.resting import FindMoving, PropagateAtRest
 from vidinpaint.stages.scan import Scan
 from vidinpaint.stages.shading import MatchShading
-from vidinpaint.stages.shadows import ChooseShadows, FindShadows, IncludeShadows, LiftShadow, MatchExposureOnce
+from vidinpaint.stages.shadows import (
+    ChooseShadows,
+    FindShadows,
+    IncludeShadows,
+    LiftShadow,
+    MakeRoomForShadows,
+    MatchExposureOnce,
+)
 from vidinpaint.stages.things_behind import ShowThingsBehind
 
 graph = Graph(
@@ -34,9 +41,10 @@ graph = Graph(
     given_masks=OpenMasks(),
     mask_fit=MeasureFit(),
     masks=FitMasks(),
-    plan=MakePlanWithBlocks(),
     overlays=FindOverlays(),
     shadow_search=ChooseShadows(),
+    mask_boxes=MakeRoomForShadows(),
+    plan=MakePlanWithShadows(),
     reference_frames=CompleteWithoutShadows(),
     clip=Decode(),
     object_mask=ReadMask(),

@@ -95,7 +95,7 @@ def inpaint(
                      quality, such as `crf`. Default: that of the config, "auto"
     grow             pixels by which masks are widened, 0 to 1000; "auto": by an eighth of the size of what they mark.
                      Default: that of the config, 0, but where masks end inside an object, its rim
-    shadows          also remove the shadows of what is under the masks, up to a quarter of the frame's height away.
+    shadows          also remove the shadows and reflections of what is under the masks.
                      Default: that of the config, only where masks follow an object
     feather          pixels over which the result is blended inwards from the mask's edge, 0 to 500. Default: that of
                      the config, 0

@@ -26,7 +26,7 @@ TOLERANCE, FEW = 1.1, 500  # other processors round differently, and a few decis
 WORK: dict[str, dict[str, int]] = {
     "moving camera": {"converted to RGB": 719168, "flow": 418000, "traced": 24000},
     "static camera": {"converted to RGB": 719168, "flow": 26600, "synthesised": 2400, "traced": 46800},
-    "moving camera, shadows": {"converted to RGB": 719168, "flow": 600400, "interpolated": 15314, "traced": 66160},
+    "moving camera, shadows": {"converted to RGB": 735968, "flow": 766480, "interpolated": 26400, "traced": 24000},
 }  # fmt: skip
 """Pixels, by what is done with them."""
 

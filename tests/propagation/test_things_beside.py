@@ -4,6 +4,8 @@ import numpy as np
 
 import vidinpaint
 from tests.scenes import box_masks, pan
+from vidinpaint.propagation.missed_parts import missed_parts
+from vidinpaint.propagation.shadows.ground import Ground
 from vidinpaint.propagation.things_beside import ThingsBeside
 
 T, H, W = 12, 120, 160
@@ -34,9 +36,7 @@ def test_neither_is_a_child_who_walks_past_though_it_touches_the_object_for_some
     for t in range(T):
         child[t, 50:68, 84 + 4 * t : 92 + 4 * t] = True
     frames = np.where((child | MASKS)[..., None], OBJECT, GROUND)
-    things = ThingsBeside(frames, GROUND, MASKS, ~MASKS)
-    assert not things.missed_parts().any()
-    assert things.others()[child].mean() > 0.9
+    assert not ThingsBeside(frames, GROUND, MASKS, ~MASKS).missed_parts().any()
 
 
 def test_neither_is_something_apart_from_it() -> None:
@@ -66,3 +66,10 @@ def test_the_masks_of_tracking_are_completed_and_others_are_not() -> None:
     assert tracked[masks].all()
     assert tracked[feet].mean() > 0.95
     assert np.array_equal(given, masks)
+
+
+def test_a_racket_is_a_part_though_it_moves_over_the_ground_like_a_passer_by() -> None:
+    ground, masks = pan(20, H, W, 4.0), box_masks(20, H, W, (50, 20, 40, 80))
+    racket = box_masks(20, H, W, (90, 40, 13, 40))
+    frames = np.where((racket | masks)[..., None], pan(20, H, W, 0.0, seed=5), ground)
+    assert missed_parts(frames, masks, Ground.of(frames, masks, np.zeros_like(masks)))[racket].mean() > 0.9

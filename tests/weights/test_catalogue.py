@@ -42,6 +42,7 @@ def test_names_and_files_are_unique_and_methods_exist() -> None:
         "matte",
         "restoration",
         "sam2",
+        "shadows",
     }
     assert {entry.method for entry in known} - methods == helpers
 

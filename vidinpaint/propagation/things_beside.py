@@ -42,10 +42,6 @@ class ThingsBeside:
         """bool (T, H, W): a foot, a hand, a tail that touches the masks, without the masks."""
         return np.stack(in_threads(_Things.missed_parts, self._of_frame))
 
-    def others(self) -> np.ndarray:
-        """bool (T, H, W): things that only pass by."""
-        return np.stack([things.others() for things in self._of_frame])
-
 
 def apart(things: np.ndarray, masks: np.ndarray) -> np.ndarray:
     """Those of some things that do not touch the masks some frames earlier or later; all three bool (T, H, W)."""

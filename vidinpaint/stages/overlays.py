@@ -14,7 +14,7 @@ import numpy as np
 from vidinpaint.core.clip import Clip
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import Settings, setting
-from vidinpaint.core.window import Box, Plan, Window
+from vidinpaint.core.window import Box, Window
 from vidinpaint.masks.masks import Masks
 from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.numerics.resampling import block_any
@@ -47,19 +47,19 @@ class FindOverlays(Settings):
     name: ClassVar[str] = "overlays"
     phase: ClassVar[Phase] = "plan"
 
-    def __call__(self, reader: Reader, timeline: Timeline, masks: Masks, plan: Plan) -> Overlays:
+    def __call__(self, reader: Reader, timeline: Timeline, masks: Masks) -> Overlays:
         size = reader.info.width, reader.info.height
-        search = partial(_search, reader, masks, plan, timeline.picture or Box(0, 0, *size))
-        return Overlays(plan.shots if self.keep else (), size, search)
+        search = partial(_search, reader, masks, timeline.pts, timeline.picture or Box(0, 0, *size))
+        return Overlays(timeline.shots if self.keep else (), size, search)
 
 
-def _search(reader: Reader, masks: Masks, plan: Plan, picture: Box, start: int, stop: int) -> list[Overlay]:
+def _search(reader: Reader, masks: Masks, pts: np.ndarray, picture: Box, start: int, stop: int) -> list[Overlay]:
     """The overlays of the frames start:stop within the picture between black bars."""
     if sum(follows_object(masks.read(t, t + 2)) for t in range(start, stop - 1, TRIED)) < MOVING:
         return []
     frames = (
         _small(clip.frame(t), mask, picture)
-        for clip, of_clip in pieces(reader, masks, plan, start, stop)
+        for clip, of_clip in pieces(reader, masks, pts, start, stop)
         for t, mask in enumerate(of_clip)
     )
     greys, small_masks = map(np.stack, zip(*frames))

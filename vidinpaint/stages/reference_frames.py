@@ -144,7 +144,8 @@ def _with_shadows(
 
     def hidden_in(number: int) -> Arrays:
         group = groups[number]
-        shadows = search(pieces(reader, masks, plan, max(start, group[0] - SEEN), min(stop, group[-1] + SEEN + 1)))
+        seen = max(start, group[0] - SEEN), min(stop, group[-1] + SEEN + 1)
+        shadows = search(pieces(reader, masks, plan.pts, *seen))
         return [shadows.beside(index, found[index]).hidden for index in group]
 
     found.update(zip(chain(*groups), chain(*steps("shadows", hidden_in, range(len(groups))))))

@@ -18,7 +18,9 @@ from vidinpaint.numerics.threads import in_threads, one_opencv_thread
 from vidinpaint.overlays.of_clip import Overlays
 from vidinpaint.propagation.exposure import Levels
 from vidinpaint.propagation.in_front.find import things_in_front
-from vidinpaint.propagation.shadows.search import Ground, find_shadows
+from vidinpaint.propagation.missed_parts import missed_parts
+from vidinpaint.propagation.shadows.ground import Ground
+from vidinpaint.propagation.shadows.search import find_shadows, gain_of
 from vidinpaint.propagation.shadows.upright_picture import UprightPicture
 from vidinpaint.propagation.vignetting import vignetting_of
 from vidinpaint.stages.exposure import exposure_of, thumbnails_of
@@ -28,6 +30,8 @@ MAX_ISLAND = 0.0005  # of the frame; smaller known areas in a mask show hardly a
 ALL_KNOWN = 0.99  # known share from which on a small pixel holds nothing of the object
 IN_SHADOW, MARGIN = 0.985, 2  # gain below which a shadow is removed, and small pixels around it
 EDGE_IN_FRONT, MARGIN_IN_FRONT = 2, 5  # small pixels around a thing in front that are kept with it, and are no sources
+OVERLAP = 8  # small pixels of the masks that go with what is found: they are wider than the large ones, or cracks stay
+ACROSS = 7  # small pixels that a shadow is taken to go on under something that covers it
 MISSED = 8  # small pixels beside tracked masks in which a shadow may hide a part that they have missed
 
 
@@ -88,8 +92,8 @@ class ShadowSearch:
     """How shadows are looked for in one clip.
 
     picture      how its frames are downscaled and turned
-    reach        of one round, relative to the height of the picture
-    has_shadow   whether any are looked for; ground_only: whether only beside the lower half of the masks
+    reach        of shadows, relative to the height of the picture
+    has_shadow   whether any are looked for; ground_only: whether only those that reach the lower half of the masks
     tracked      whether the masks may have missed parts of the object
     overlays     which are no shadows, and may hide a part of one
     drawn        the masks as they were given, into which what is in front of the object cuts gaps
@@ -119,14 +123,25 @@ class ShadowSearch:
             del whole  # large
             if in_front.any():
                 ground = Ground.of(frames, masks, covered | dilate(in_front, MARGIN_IN_FRONT))
-            settings = round(self.reach * picture.height), self.has_shadow, self.ground_only, self.tracked
-            found, gain = find_shadows(frames, masks, ground, *settings)
+            found, gain = self._beside(frames, masks, ground)
         shade = np.zeros_like(masks) if gain is None else dilate(channel_min(gain) < IN_SHADOW, MARGIN)
         if self.tracked:
             found |= shade & dilate(masks, MISSED)
         found, shade, in_front = (picture.stored(each, False) for each in (found, shade, in_front))
         gain = None if gain is None else picture.stored(gain, 1)
         return SmallShadows(first, found, shade, gain, exposure, in_front, self.drawn)
+
+    def _beside(self, frames: np.ndarray, masks: np.ndarray, ground: Ground) -> tuple[np.ndarray, np.ndarray | None]:
+        """What is removed with the masks; a shadow whose gain can be told is not among it. And that gain, or None."""
+        found, gain = missed_parts(frames, masks, ground) if self.tracked else np.zeros_like(masks), None
+        if self.has_shadow and masks.any():
+            shadows = find_shadows(frames, masks, ground, round(self.reach * self.picture.height), self.ground_only)
+            gain = gain_of(shadows, frames, masks, ground)
+            if gain is None:
+                found |= shadows
+        if ground.covered.any():  # what was interpolated is a shadow only where one goes on beside it
+            found &= ~ground.covered | dilate(found & ~ground.covered | masks, ACROSS)
+        return found | masks & dilate(found, OVERLAP, "square"), gain
 
     def _small(self, pieces: Iterable[tuple[Clip, np.ndarray]]) -> tuple[int, Levels, list[np.ndarray]]:
         """The index of the first frame, the exposure, and the upright pictures in one exposure.

@@ -1,4 +1,4 @@
-"""ChooseShadows, FindShadows, IncludeShadows, LiftShadow: an object's shadow is inpainted with it, or brightened."""
+"""The stages by which an object's shadow is inpainted with it, or brightened."""
 
 from dataclasses import dataclass, replace
 from typing import ClassVar
@@ -14,17 +14,20 @@ from vidinpaint.core.window import Box, Plan, Window
 from vidinpaint.masks.fit import MaskFit
 from vidinpaint.masks.masks import Masks
 from vidinpaint.numerics.channels import per_channel
+from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.numerics.resampling import block_any, repeated
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.overlays.of_clip import Overlays
+from vidinpaint.planning.shadow_room import ShadowRoom
 from vidinpaint.planning.timeline import Timeline
+from vidinpaint.planning.windows import MaskBoxes
 from vidinpaint.propagation.exposure import Levels
 from vidinpaint.propagation.full_size_luma import luma_codes
 from vidinpaint.propagation.shadows.lifting import lifted_share
 from vidinpaint.propagation.shadows.upright_picture import UprightPicture
 from vidinpaint.stages.exposure import MatchExposure
 from vidinpaint.stages.shadow_search import Shadows, ShadowSearch
-from vidinpaint.stages.wider_view import wider_view
+from vidinpaint.stages.wider_view import pieces, wider_view
 from vidinpaint.video.pixels.blocks import rgb_in_blocks
 from vidinpaint.video.pixels.colour import luma_from_planes, luma_of
 from vidinpaint.video.readers import Reader
@@ -34,10 +37,10 @@ SIZE = 320  # longer side, in pixels, of the pictures that are compared: shadows
 
 @dataclass(frozen=True)
 class ChooseShadows(Settings):
-    """Finds shadows beside the mask by comparing every frame with the background that other frames show.
+    """Finds the shadow and the reflection of an object, by a small network that compares each frame with others.
 
     They are then inpainted like the object itself; unless all are asked for, only those on the ground: beside the upper
-    half of an object, something else is more often dark. The same comparison shows the parts of an object that was
+    half of an object, something else is more often dark. Other frames also show the parts of an object that was
     tracked which its masks have missed.
     """
 
@@ -47,8 +50,8 @@ class ChooseShadows(Settings):
         choices=("auto", "ground", "always", "never"),
     )  # fmt: skip
     reach: float = setting(
-        0.12, "Distance up to which shadows are found in each of two rounds, relative to the height of the picture.",
-        above=0, high=0.5,
+        1.5, "Distance from the masks up to which shadows are removed, relative to the height of the picture.",
+        above=0, high=4,
     )  # fmt: skip
     name: ClassVar[str] = "shadows"
     phase: ClassVar[Phase] = "plan"
@@ -62,6 +65,22 @@ class ChooseShadows(Settings):
         return ShadowSearch(
             picture, self.reach, has_shadow, self.when != "always", mask_fit.tracked, overlays, given_masks
         )
+
+
+@dataclass(frozen=True)
+class MakeRoomForShadows:
+    """The boxes that crops must hold: those of the masks, and of a shadow that is longer than their margin."""
+
+    name: ClassVar[str] = "shadow_room"
+    phase: ClassVar[Phase] = "plan"
+
+    def __call__(self, reader: Reader, timeline: Timeline, masks: Masks, shadow_search: ShadowSearch) -> MaskBoxes:
+        def search(start: int, stop: int) -> list[Box | None]:
+            found = replace(shadow_search, tracked=False)(pieces(reader, masks, timeline.pts, start, stop))
+            return [bounding_box(found.beside(t, masks.read(t, t + 1)).mask[0]) for t in range(start, stop)]
+
+        size = reader.info.width, reader.info.height
+        return ShadowRoom(masks, timeline.shots, size, search) if shadow_search.has_shadow else masks
 
 
 @dataclass(frozen=True)

@@ -29,14 +29,14 @@ def wider_view(
     missing = max(0, FRAMES - len(clip))
     after = min(stop - window.read_stop, missing - min(window.read_start - start, missing // 2))
     before = min(window.read_start - start, missing - after)
-    yield from pieces(reader, masks, plan, window.read_start - before, window.read_start)
+    yield from pieces(reader, masks, plan.pts, window.read_start - before, window.read_start)
     yield clip, mask
-    yield from pieces(reader, masks, plan, window.read_stop, window.read_stop + after)
+    yield from pieces(reader, masks, plan.pts, window.read_stop, window.read_stop + after)
 
 
-def pieces(reader: Reader, masks: Masks, plan: Plan, start: int, stop: int) -> Iterator[tuple[Clip, np.ndarray]]:
+def pieces(reader: Reader, masks: Masks, pts: np.ndarray, start: int, stop: int) -> Iterator[tuple[Clip, np.ndarray]]:
     """The frames start:stop with their masks, a few at a time; the reader stays where it is."""
     if start < stop:
         with reader.reopen() as own_reader:
             for piece in pairwise([*range(start, stop, PIECE), stop]):
-                yield own_reader.read(plan.pts, *piece), masks.read(*piece)
+                yield own_reader.read(pts, *piece), masks.read(*piece)

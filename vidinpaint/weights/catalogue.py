@@ -83,6 +83,10 @@ def users_weights(method: str) -> Weights:
     return Weights(method, method, f"{method}.safetensors", "your own training", licence="yours")
 
 
+SHADOWS = Weights("shadows", "shadows", "shadows.onnx", "our small network: finds an object's shadow", bundled=True)
+"""Of a stage, so no method declares them."""
+
+
 def known_weights(methods: Collection[str] | None = None) -> list[Weights]:
     """The weights that methods declare, including those of plugins; methods that fail to import are left out.
 
@@ -94,7 +98,8 @@ def known_weights(methods: Collection[str] | None = None) -> list[Weights]:
 def _collected(methods: Collection[str] | None = None) -> tuple[list[Weights], list[str]]:
     """Declared weights, and one line for each method that cannot be imported."""
     kinds, errors = registry.declaring(f"{__name__}.Learned", methods)
-    return [weights for kind in kinds for weights in kind.known_weights], errors
+    declared = [weights for kind in kinds for weights in kind.known_weights]
+    return [*declared, SHADOWS] if methods is None else declared, errors
 
 
 def folder() -> Path:

@@ -22,7 +22,8 @@ class TiledNetwork:
 
     def __call__(self, picture: np.ndarray) -> np.ndarray:
         height, width = picture.shape[:2]
-        padded = np.pad(picture, ((0, -height % STRIDE), (0, -width % STRIDE), (0, 0)), "edge")
+        missing = (0, -height % STRIDE), (0, -width % STRIDE), (0, 0)
+        padded = np.pad(picture, missing, "edge") if np.any(missing) else picture
         found = np.empty((height, width, self._results), np.float32)
         for y, x in product(range(0, height, TILE), range(0, width, TILE)):
             tile = Box(x, y, min(TILE, width - x), min(TILE, height - y))

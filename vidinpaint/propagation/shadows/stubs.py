@@ -2,7 +2,8 @@
 
 Left behind, it is a dark spot that moves about by itself. It can only be recognised by its looks: it is darker
 than the plain ground on all its sides, of the same hue, and at the foot of the mask in most frames. A kerb or a line
-goes on beyond the reach, and is left alone; a dark stone that touches the feet all the time is not.
+goes on beyond the reach, and is left alone; a dark stone that touches the feet all the time is not. The network is not
+sure of such a spot, where nothing moves.
 """
 
 import cv2
@@ -13,11 +14,14 @@ from vidinpaint.numerics.channels import channel_max, channel_mean, channel_min
 from vidinpaint.numerics.lower_parts import QUARTER, lower_parts
 from vidinpaint.numerics.morphology import bounding_box, dilate, parts_at
 from vidinpaint.numerics.threads import in_threads
-from vidinpaint.propagation.shadows.along_masks import centres_of, neighbours
-from vidinpaint.propagation.shadows.darkened import BLACK, MAX_TINT, MIN_GAIN, PENUMBRA
+from vidinpaint.propagation.shadows.along_object import along_object, centres_of
 
 THICKEST = np.ones((13, 1), np.uint8)  # what is darker than the pixels above and below it must fit into this
-MAX_GAIN = 0.88  # of a shadow against that ground
+MIN_GAIN, MAX_GAIN = 0.12, 0.88  # of a shadow against that ground
+MAX_TINT = 1.28  # largest ratio of the gains of two colours
+BLACK = 0.01  # added to both, so that noise has no large ratio
+PENUMBRA = 3  # pixels around a shadow that are still a little darker
+DECAY, TRACE = 0.7, 0.02  # see `along_object`: a stub counts for six frames before and after
 MIN_PIXELS = 6
 BORDER = 2  # pixels around a shadow that are neither shadow nor ground; as many beyond them must be ground
 MAX_SPREAD = 0.5  # of the brightness of that ground, without its darkest and brightest tenth, relative to the darkening
@@ -35,11 +39,9 @@ def shadow_stubs(frames: np.ndarray, masks: np.ndarray, seen: np.ndarray, reach:
     stubs = np.stack(in_threads(lambda one: _stubs(*one, reach), zip(frames, masks, seen)))
     if np.count_nonzero(stubs.any((1, 2))) < MIN_FRAMES * np.count_nonzero(masks.any((1, 2))):
         return np.zeros_like(masks)
-    lasting, centres = stubs.copy(), centres_of(masks)
-    for t, own in enumerate(lasting):  # one that is missed in a frame would be a source for all others
-        for other, here, there in neighbours(centres, t, own.shape):
-            own[here] |= stubs[other][there]
-    return dilate(lasting, PENUMBRA)
+    # One that is missed in a frame would be a source for all others.
+    lasting = along_object(stubs.astype(np.float32), centres_of(masks), DECAY) > TRACE
+    return dilate(lasting & masks.any((1, 2), keepdims=True), PENUMBRA)
 
 
 def _stubs(frame: np.ndarray, mask: np.ndarray, seen: np.ndarray, reach: int) -> np.ndarray:

@@ -1,0 +1,59 @@
+"""`shadow_regions`: from the network's probabilities to what is removed.
+
+A shadow that stays in one frame blinks, and is a source for the others; what is removed by mistake in one frame blinks,
+too. So it must be sure, for some frames in a row, that the object has a shadow. In the frames around these, all counts
+that may be a part of it.
+"""
+
+import cv2
+import numpy as np
+
+from vidinpaint.numerics.lower_parts import HALF, lower_parts
+from vidinpaint.numerics.morphology import dilate, parts_at
+from vidinpaint.numerics.resampling import repeated
+from vidinpaint.numerics.threads import in_threads
+from vidinpaint.propagation.shadows.along_object import along_object, centres_of
+from vidinpaint.propagation.shadows.evidence import BLOCK
+
+SURE, LASTING = 0.93, 0.45  # probabilities over some frames: of any shadow, and of a part that does not touch the masks
+LIKELY, POSSIBLE = 0.33, 0.08  # those in one frame; the second will do right beside the masks, and in breaks
+AROUND = 20  # frames before and after
+BORROWED = 0.3  # share of their probabilities that the frames beside one lend to it
+CONTACT = 3  # pixels from the masks
+DECAY = 0.6  # see `along_object`
+PLAY = np.ones((5, 9), np.uint8)  # blocks within which a shadow moves against its object
+PENUMBRA = 1  # pixels around a shadow that are still a little darker
+BREAK = np.ones((3, 61), np.uint8)  # in a shadow, or between it and the edge of the picture
+GAP = np.ones((7, 7), np.uint8)  # what fits into it between an object and its shadow shows no ground
+
+
+def shadow_regions(probabilities: np.ndarray, masks: np.ndarray, ground_only: bool) -> np.ndarray:
+    """bool (T, H, W): the shadows, with their penumbra; none in frames without a mask.
+
+    probabilities  float32 (T, h, w), see `shadow_probabilities`
+    masks          bool (T, H, W), True = the object
+    ground_only    whether a shadow must reach down beside its lower half
+    """
+    stacked = np.array([(one, cv2.dilate(one, PLAY), np.ones_like(one)) for one in probabilities])
+    sums = along_object(stacked, centres_of(masks) / BLOCK, DECAY)
+    usual, nearby = sums[:, 0] / sums[:, 2], sums[:, 1] / sums[:, 2]
+    is_sure = nearby.max((1, 2)) > SURE
+
+    def of_frame(t: int) -> np.ndarray:
+        mask = masks[t]
+        if not (mask.any() and is_sure[max(0, t - AROUND) : t + AROUND + 1].any()):
+            return np.zeros_like(mask)
+        own, beside = probabilities[t] + BORROWED * usual[t], dilate(mask, CONTACT)
+        blocks = np.array([own > POSSIBLE, own > LIKELY, nearby[t] > LASTING])
+        possible, likely, lasting = repeated(blocks, BLOCK, *mask.shape) & ~mask
+        shadow = parts_at(likely & lasting | possible & beside, likely)
+        if ground_only:
+            shadow = parts_at(shadow & lower_parts(mask, HALF), shadow)
+        shadow = parts_at(shadow, possible & _closed(mask | shadow, BREAK))
+        return dilate(_closed(mask | shadow, GAP) & ~mask & dilate(shadow, len(GAP)), PENUMBRA)
+
+    return np.stack(in_threads(of_frame, range(len(masks))))
+
+
+def _closed(region: np.ndarray, gap: np.ndarray) -> np.ndarray:
+    return np.asarray(cv2.morphologyEx(region.view(np.uint8), cv2.MORPH_CLOSE, gap) > 0)

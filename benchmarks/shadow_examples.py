@@ -1,0 +1,84 @@
+"""Examples for `train_shadows.py`: the `Evidence` of frames in which shadows were drawn.
+
+    python benchmarks/shadow_examples.py FOLDER [--shared ../shared] [--scenes 4000] [--seed 0] [--held-out]
+
+Files are int8 (n, 96, 160, 33): the evidence times 127, and the grey levels by which the shadow changes each block.
+A scene takes a second or two, and 4 MB.
+"""
+
+import argparse
+from collections.abc import Iterator
+from itertools import islice
+from pathlib import Path
+
+import cv2
+import numpy as np
+from cases import clip_paths, load_clip, load_masks, shared_folder
+from numpy.random import Generator
+from shadow_scenes import Material, scenes
+from tqdm import tqdm, trange
+
+import vidinpaint
+from vidinpaint.numerics.resampling import block_means
+from vidinpaint.propagation.shadows.evidence import BLOCK, Evidence
+from vidinpaint.propagation.shadows.ground import Ground
+from vidinpaint.training.data.photos import Photos
+
+LIGHTS, FRAMES = 2, 4  # of a scene; examples of each
+HELD_OUT = "tennis", "camel", "drift_straight", "coffee", "tennis_atp", "kitten_text"
+UNFIT = "ui_screen", "sora_jump", "onepiece_sub", "cartoon_chase"  # without ground, or with cuts
+
+
+def masks_of(clip: Path) -> Path:
+    return clip.with_name(f"{clip.stem}_mask")
+
+
+def empty(clip: Path, kept: Path) -> np.ndarray:
+    """uint8 (T, H, W, 3): a clip without its own object, if it has masks; it is kept in a file."""
+    if not kept.exists():
+        frames = load_clip(clip, 100)
+        np.save(
+            kept, vidinpaint.inpaint(frames, load_masks(masks_of(clip), 100)) if masks_of(clip).is_dir() else frames
+        )
+    return np.load(kept, mmap_mode="r")
+
+
+def material(shared: Path, held_out: bool, folder: Path) -> Material:
+    """Clips of real removals count twice. The masks of `tennis` hold its shadow, and are no outlines."""
+    clips = [path for name, path in clip_paths(shared).items() if name not in UNFIT and (name in HELD_OUT) == held_out]
+    removals = [clip for clip in clips if masks_of(clip).is_dir()]
+    folder.mkdir(parents=True, exist_ok=True)
+    return Material(
+        [empty(clip, folder / f"{clip.stem}.npy") for clip in tqdm(clips + removals, unit="clip")],
+        Photos(str(shared / "data" / "photos" / ("val" if held_out else "train"))),
+        [masks_of(clip) for clip in removals if clip.stem != "tennis"],
+    )
+
+
+def examples(random: Generator, material: Material) -> Iterator[np.ndarray]:
+    """Those of one scene; flow takes longest, so that of its first light serves for all."""
+    flows = None
+    for frames, truth, masks in islice(scenes(random, material), LIGHTS):
+        flows = flows or Ground.of(frames, masks, np.zeros_like(masks)).in_blocks(masks, BLOCK)
+        evidence = Evidence(frames, masks, flows)
+        for t in random.permutation(np.flatnonzero(masks.any((1, 2))))[:FRAMES]:
+            change = block_means(cv2.absdiff(frames[t], truth[t]).max(2), BLOCK)
+            yield np.rint(np.dstack([*127 * evidence.of_frame(t), 255 * change])).clip(-127, 127)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("folder", type=Path)
+    parser.add_argument("--shared", default="../shared")
+    parser.add_argument("--scenes", type=int, default=4000)
+    parser.add_argument("--seed", type=int, default=0)
+    parser.add_argument("--held-out", action="store_true", help="use the clips and photos that are not trained on")
+    options = parser.parse_args()
+    given = material(shared_folder(options.shared), options.held_out, options.folder / "clips")
+    for number in trange(options.scenes, unit="scene"):
+        found = list(examples(np.random.default_rng([options.seed, number]), given))
+        np.save(options.folder / f"{options.seed}_{number:05d}.npy", np.array(found, np.int8))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,8 +1,8 @@
-"""Examples for `train_shadows.py`: the `Evidence` of frames in which shadows were drawn.
+"""Examples for `train_shadows.py`: the `ShadowFeatures` of frames in which shadows were drawn.
 
     python benchmarks/shadow_examples.py FOLDER [--shared ../shared] [--scenes 4000] [--seed 0] [--held-out]
 
-Files are int8 (n, 96, 160, 33): the evidence times 127, and the grey levels by which the shadow changes each block.
+Files are int8 (n, 96, 160, 33): the features times 127, and the grey levels by which the shadow changes each block.
 A scene takes a second or two, and 4 MB.
 """
 
@@ -20,7 +20,7 @@ from tqdm import tqdm, trange
 
 import vidinpaint
 from vidinpaint.numerics.resampling import block_means
-from vidinpaint.propagation.shadows.evidence import BLOCK, Evidence
+from vidinpaint.propagation.shadows.features import BLOCK, ShadowFeatures
 from vidinpaint.propagation.shadows.ground import Ground
 from vidinpaint.training.data.photos import Photos
 
@@ -29,7 +29,7 @@ HELD_OUT = "tennis", "camel", "drift_straight", "coffee", "tennis_atp", "kitten_
 UNFIT = "ui_screen", "sora_jump", "onepiece_sub", "cartoon_chase"  # without ground, or with cuts
 
 
-def masks_of(clip: Path) -> Path:
+def mask_folder(clip: Path) -> Path:
     return clip.with_name(f"{clip.stem}_mask")
 
 
@@ -38,7 +38,8 @@ def empty(clip: Path, kept: Path) -> np.ndarray:
     if not kept.exists():
         frames = load_clip(clip, 100)
         np.save(
-            kept, vidinpaint.inpaint(frames, load_masks(masks_of(clip), 100)) if masks_of(clip).is_dir() else frames
+            kept,
+            vidinpaint.inpaint(frames, load_masks(mask_folder(clip), 100)) if mask_folder(clip).is_dir() else frames,
         )
     return np.load(kept, mmap_mode="r")
 
@@ -46,12 +47,12 @@ def empty(clip: Path, kept: Path) -> np.ndarray:
 def material(shared: Path, held_out: bool, folder: Path) -> Material:
     """Clips of real removals count twice. The masks of `tennis` hold its shadow, and are no outlines."""
     clips = [path for name, path in clip_paths(shared).items() if name not in UNFIT and (name in HELD_OUT) == held_out]
-    removals = [clip for clip in clips if masks_of(clip).is_dir()]
+    removals = [clip for clip in clips if mask_folder(clip).is_dir()]
     folder.mkdir(parents=True, exist_ok=True)
     return Material(
         [empty(clip, folder / f"{clip.stem}.npy") for clip in tqdm(clips + removals, unit="clip")],
         Photos(str(shared / "data" / "photos" / ("val" if held_out else "train"))),
-        [masks_of(clip) for clip in removals if clip.stem != "tennis"],
+        [mask_folder(clip) for clip in removals if clip.stem != "tennis"],
     )
 
 
@@ -60,10 +61,10 @@ def examples(random: Generator, material: Material) -> Iterator[np.ndarray]:
     flows = None
     for frames, truth, masks in islice(scenes(random, material), LIGHTS):
         flows = flows or Ground.of(frames, masks, np.zeros_like(masks)).in_blocks(masks, BLOCK)
-        evidence = Evidence(frames, masks, flows)
+        features = ShadowFeatures(frames, masks, flows)
         for t in random.permutation(np.flatnonzero(masks.any((1, 2))))[:FRAMES]:
             change = block_means(cv2.absdiff(frames[t], truth[t]).max(2), BLOCK)
-            yield np.rint(np.dstack([*127 * evidence.of_frame(t), 255 * change])).clip(-127, 127)
+            yield np.rint(np.dstack([*127 * features.of_frame(t), 255 * change])).clip(-127, 127)
 
 
 def main() -> None:

@@ -1,4 +1,4 @@
-"""`SmallUnet`: the network behind `motion.onnx` and `shadows.onnx`, which are told much of each pixel."""
+"""`SmallUnet`: the network behind `motion.onnx` and `shadows.onnx`, which have many input channels."""
 
 import torch
 from correction_network import BRANCH, blocks, doubling

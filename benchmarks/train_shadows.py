@@ -16,7 +16,7 @@ from torch import Tensor, nn
 from torch.nn import functional as F
 from training_loop import Task, train
 
-from vidinpaint.propagation.shadows.evidence import CHANNELS, CONTRAST, OBJECT
+from vidinpaint.propagation.shadows.features import CHANNELS, CONTRAST, OBJECT
 
 BATCH, ROWS = 12, 56
 FAINT, PLAIN = 3, 9  # grey levels: a change that nobody sees, and one that everybody does

@@ -132,7 +132,7 @@ class ShadowSearch:
         return SmallShadows(first, found, shade, gain, exposure, in_front, self.drawn)
 
     def _beside(self, frames: np.ndarray, masks: np.ndarray, ground: Ground) -> tuple[np.ndarray, np.ndarray | None]:
-        """What is removed with the masks; a shadow whose gain can be told is not among it. And that gain, or None."""
+        """What is removed with the masks; a shadow whose gain is known is not among it. And that gain, or None."""
         found, gain = missed_parts(frames, masks, ground) if self.tracked else np.zeros_like(masks), None
         if self.has_shadow and masks.any():
             shadows = find_shadows(frames, masks, ground, round(self.reach * self.picture.height), self.ground_only)

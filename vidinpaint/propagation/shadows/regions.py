@@ -13,7 +13,7 @@ from vidinpaint.numerics.morphology import dilate, parts_at
 from vidinpaint.numerics.resampling import repeated
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.propagation.shadows.along_object import along_object, centres_of
-from vidinpaint.propagation.shadows.evidence import BLOCK
+from vidinpaint.propagation.shadows.features import BLOCK
 
 SURE, LASTING = 0.93, 0.45  # probabilities over some frames: of any shadow, and of a part that does not touch the masks
 LIKELY, POSSIBLE = 0.33, 0.08  # those in one frame; the second will do right beside the masks, and in breaks

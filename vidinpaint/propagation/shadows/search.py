@@ -5,7 +5,7 @@ import numpy as np
 from vidinpaint.flow.estimate import background_flow
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.resampling import repeated
-from vidinpaint.propagation.shadows.evidence import BLOCK, Evidence
+from vidinpaint.propagation.shadows.features import BLOCK, ShadowFeatures
 from vidinpaint.propagation.shadows.gain import shadow_gain
 from vidinpaint.propagation.shadows.ground import Ground
 from vidinpaint.propagation.shadows.network import shadow_probabilities
@@ -13,7 +13,7 @@ from vidinpaint.propagation.shadows.regions import shadow_regions
 from vidinpaint.propagation.shadows.stubs import shadow_stubs
 
 NEAR = 0.12  # of the picture's height: a stub ends within it, and within twice as much a shadow whose gain is measured
-WITHIN = 0.9  # share of the latter that must
+WITHIN = 0.9  # least share of a shadow within that distance, for its gain to be measured
 
 
 def find_shadows(frames: np.ndarray, masks: np.ndarray, ground: Ground, reach: int, ground_only: bool) -> np.ndarray:
@@ -22,15 +22,15 @@ def find_shadows(frames: np.ndarray, masks: np.ndarray, ground: Ground, reach: i
     frames  float32 (T, h, w, 3) RGB in [0, 1], upright and of the same exposure; two or more
     masks   bool (T, h, w), True = the object; not all empty
     """
-    evidence = Evidence(frames, masks, ground.in_blocks(masks, BLOCK))
-    found = shadow_regions(shadow_probabilities(evidence), masks, ground_only)
-    decided = found | repeated(evidence.uncovered, BLOCK, *masks.shape[1:])
+    features = ShadowFeatures(frames, masks, ground.in_blocks(masks, BLOCK))
+    found = shadow_regions(shadow_probabilities(features), masks, ground_only)
+    decided = found | repeated(features.uncovered, BLOCK, *masks.shape[1:])
     found |= shadow_stubs(frames, masks, decided, round(NEAR * masks.shape[1]))
     return np.asarray(found & dilate(masks, reach, "square"))
 
 
 def gain_of(shadows: np.ndarray, frames: np.ndarray, masks: np.ndarray, ground: Ground) -> np.ndarray | None:
-    """The `shadow_gain` of what `find_shadows` has found, if it can be told."""
+    """The `shadow_gain` of what `find_shadows` has found, if it can be measured."""
     reach = round(NEAR * masks.shape[1])
     if np.count_nonzero(shadows & dilate(masks, 2 * reach, "square")) <= WITHIN * np.count_nonzero(shadows):
         return None

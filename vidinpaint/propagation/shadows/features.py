@@ -1,4 +1,4 @@
-"""`Evidence`: what the network is told of a frame, in blocks of 2 x 2 pixels.
+"""`ShadowFeatures`: the input of the network for each frame, in blocks of 2 x 2 pixels.
 
 A shadow is darker than its ground at other times (`along_ground`), stays beside its object while the ground passes
 (`along_object`), and begins at its feet. Differences are those of logarithms, so a shadow is as deep on any ground.
@@ -25,7 +25,7 @@ ELSEWHERE = 0.1  # weight of such frames, see `along_ground`
 TINY = np.float32(1e-6)
 
 
-class Evidence:
+class ShadowFeatures:
     """Of two or more consecutive frames, of which one at least has a mask.
 
     frames  float32 (T, H, W, 3) RGB in [0, 1], upright and of the same exposure; not read under the masks

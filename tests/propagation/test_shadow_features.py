@@ -1,4 +1,4 @@
-"""What the network for shadows is told, and what is made of its answers."""
+"""The input of the network for shadows, and the regions that are made from its output."""
 
 import numpy as np
 

@@ -71,6 +71,11 @@ def out_of_focus(frames: np.ndarray) -> np.ndarray:
 DISTURBANCES = {"lamps": under_lamps, "shadows": under_shadows, "focus": out_of_focus}
 
 
+def mask_folder(clip: Path) -> Path:
+    """Where the masks of a development clip are, if it has any."""
+    return clip.with_name(f"{clip.stem}_mask")
+
+
 def load_masks(folder: Path, frames: int) -> np.ndarray:
     """bool (T, HEIGHT, WIDTH)."""
     paths = sorted(folder.glob("*.png"))[:frames]

@@ -18,7 +18,7 @@ from itertools import cycle, islice
 from pathlib import Path
 from typing import Any
 
-from cases import clip_paths, load_clip, load_masks, shared_folder
+from cases import clip_paths, load_clip, load_masks, mask_folder, shared_folder
 from imposed_marks import write_clip
 from speed import HEIGHT, LOGO, RATE, WIDTH
 from tqdm import tqdm
@@ -38,12 +38,8 @@ MEASURED = (
 """Prints a command's peak in KiB (Linux). As a child of this process, it would inherit the peak of this one."""
 
 
-def masks_of(clip: Path) -> Path:
-    return clip.with_name(f"{clip.stem}_mask")
-
-
 def frames_a_second(clip: Path) -> float:
-    masks = load_masks(masks_of(clip), 80)
+    masks = load_masks(mask_folder(clip), 80)
     frames, begin = load_clip(clip, len(masks)), time.perf_counter()
     vidinpaint.inpaint(frames, masks)
     return len(frames) / (time.perf_counter() - begin)
@@ -57,7 +53,7 @@ def seconds_on(workers: int, clip: Path) -> float:
 
     with tempfile.TemporaryDirectory() as folder:
         settings = {"plan": {"length": WINDOWS[clip.stem]}}
-        jobs = [Job(str(clip), (str(masks_of(clip)),), f"{folder}/out.mp4", f"{folder}/work", settings=settings)]
+        jobs = [Job(str(clip), (str(mask_folder(clip)),), f"{folder}/out.mp4", f"{folder}/work", settings=settings)]
         with open_pool(WorkerOptions("processes", workers), jobs) as (pool, workers_by_kind):
             (done,) = Scheduler(pool, workers_by_kind, on_event).run(jobs)
     assert done.status == "done", done.error
@@ -82,7 +78,7 @@ def main() -> None:
     results = {
         "frames a second": {
             name: round(statistics.median(frames_a_second(clips[name]) for _ in rounds), 1)
-            for name in tqdm([name for name in clips if masks_of(clips[name]).is_dir()], "objects")
+            for name in tqdm([name for name in clips if mask_folder(clips[name]).is_dir()], "objects")
         },
         "two workers against one": {
             name: round(statistics.median(seconds_on(1, clips[name]) / seconds_on(2, clips[name]) for _ in rounds), 2)

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import cv2
 import numpy as np
-from cases import clip_paths, load_clip, load_masks, shared_folder
+from cases import clip_paths, load_clip, load_masks, mask_folder, shared_folder
 from numpy.random import Generator
 from shadow_scenes import Material, scenes
 from tqdm import tqdm, trange
@@ -27,10 +27,6 @@ from vidinpaint.training.data.photos import Photos
 LIGHTS, FRAMES = 2, 4  # of a scene; examples of each
 HELD_OUT = "tennis", "camel", "drift_straight", "coffee", "tennis_atp", "kitten_text"
 UNFIT = "ui_screen", "sora_jump", "onepiece_sub", "cartoon_chase"  # without ground, or with cuts
-
-
-def mask_folder(clip: Path) -> Path:
-    return clip.with_name(f"{clip.stem}_mask")
 
 
 def empty(clip: Path, kept: Path) -> np.ndarray:

@@ -2,8 +2,8 @@
 
 import numpy as np
 
-from vidinpaint.core.window import Box
 from vidinpaint.numerics.morphology import centre_of_mass
+from vidinpaint.numerics.resampling import shifted
 
 
 def centres_of(masks: np.ndarray) -> np.ndarray:
@@ -21,17 +21,12 @@ def along_object(values: np.ndarray, centres: np.ndarray, decay: float) -> np.nd
 
     Beyond the picture and the frames, all is 0.
     """
-    total, places = -values, np.rint(centres).astype(int)
+    total, places, shape = -values, np.rint(centres), values.shape[-2:]
     for order in (range(len(values)), range(len(values))[::-1]):
         running, before = np.zeros_like(values[0]), order[0]
         for t in order:
-            running, before = values[t] + np.float32(decay) * _shifted(running, *places[t] - places[before]), t
+            moved = [shifted(plane, places[before] - places[t], shape[::-1]) for plane in running.reshape(-1, *shape)]
+            running, before = values[t] + np.float32(decay) * np.reshape(moved, running.shape), t
             total[t] += running
     total *= (1 - decay) / (1 + decay)
     return total
-
-
-def _shifted(values: np.ndarray, x: int, y: int) -> np.ndarray:
-    moved, size = np.zeros_like(values), (values.shape[-1] - abs(x), values.shape[-2] - abs(y))
-    moved[..., *Box(max(x, 0), max(y, 0), *size).slices] = values[..., *Box(max(-x, 0), max(-y, 0), *size).slices]
-    return moved

@@ -89,9 +89,13 @@ def figures(result: np.ndarray, truth: np.ndarray, case: Scene) -> dict[str, flo
     }
 
 
+def mean_row(rows: list[dict[str, float]]) -> dict[str, float]:
+    return {name: float(np.mean([row[name] for row in rows])) for name in rows[0]}
+
+
 def table(rows: dict[str, dict[str, float]]) -> str:
     names = list(next(iter(rows.values())))
-    rows = rows | {"mean": {name: float(np.mean([row[name] for row in rows.values()])) for name in names}}
+    rows = rows | {"mean": mean_row([*rows.values()])}
     lines = [["case", *names], ["---"] * (len(names) + 1)]
     lines += [[case, *(f"{value:.3g}" for value in row.values())] for case, row in rows.items()]
     return "\n".join(f"| {' | '.join(line)} |" for line in lines)

@@ -18,19 +18,24 @@ Frames = Sequence[np.ndarray]
 
 
 def summed(
-    measure: Callable[["Border"], tuple[np.ndarray, ...]], frames: Frames, masks: np.ndarray | Frames, block: int
+    measure: Callable[..., tuple[np.ndarray, ...]],
+    frames: Frames,
+    masks: np.ndarray | Frames,
+    block: int,
+    *more: Frames,
 ) -> list[np.ndarray]:
     """The sums of some measures over all frames whose mask, bool (H, W), has a border; empty if none has.
 
     block  side of the blocks that are compared instead of pixels: a soft edge is steeper in them
+    more   for each frame, what `measure` gets after its `Border`
     """
 
-    def of_frame(frame: np.ndarray, mask: np.ndarray) -> tuple[np.ndarray, ...] | None:
+    def of_frame(frame: np.ndarray, mask: np.ndarray, *own: np.ndarray) -> tuple[np.ndarray, ...] | None:
         if block > 1:
             frame, mask = _in_blocks(frame, mask, block)
-        return measure(Border.of(frame, mask)) if mask.any() and not mask.all() else None
+        return measure(Border.of(frame, mask), *own) if mask.any() and not mask.all() else None
 
-    measured = filter(None, in_threads(lambda one: of_frame(*one), zip(frames, masks)))
+    measured = filter(None, in_threads(lambda one: of_frame(*one), zip(frames, masks, *more)))
     return [np.sum(each, 0) for each in zip(*measured)]
 
 
@@ -43,11 +48,17 @@ def _in_blocks(frame: np.ndarray, mask: np.ndarray, block: int) -> tuple[np.ndar
     return total / per_channel(np.where(masked, share, 1 - share)), masked
 
 
+def signed_distance(mask: np.ndarray) -> np.ndarray:
+    """float32 (H, W): pixels from the border of a mask bool (H, W), negative inside."""
+    outside, inside = (cv2.distanceTransform(each.astype(np.uint8), cv2.DIST_L2, 5) for each in (~mask, mask))
+    return np.asarray(outside - inside)
+
+
 class Border:
     """The surroundings of a frame's mask: distance (h, w) in pixels from it, negative inside, and its gradient."""
 
-    def __init__(self, frame: np.ndarray, distance: np.ndarray) -> None:
-        self.frame, self.distance = frame, distance
+    def __init__(self, frame: np.ndarray, distance: np.ndarray, region: tuple[slice, slice]) -> None:
+        self.frame, self.distance, self._region = frame, distance, region
         self.away_x, self.away_y = _gradient(distance)
         self.steps = _gradient(frame)
 
@@ -56,10 +67,7 @@ class Border:
         box = bounding_box(mask)
         assert box  # its caller has chosen such frames
         region = box.expanded(MAX_DISTANCE + 1, MAX_DISTANCE + 1, *mask.shape[::-1]).slices
-        outside, inside = (
-            cv2.distanceTransform(each.astype(np.uint8), cv2.DIST_L2, 5) for each in (~mask[region], mask[region])
-        )
-        return cls(frame[region], outside - inside)
+        return cls(frame[region], signed_distance(mask[region]), region)
 
     def gradients(self, inside: bool = False) -> np.ndarray:
         """float64 (4, MAX_DISTANCE): sums of gradients across and along the border by distance; the same as shares.
@@ -89,19 +97,30 @@ class Border:
 
     def mixture(self) -> np.ndarray:
         """float64 (2,), whose quotient is the mean share of the inner colour in the pixels beside the border."""
+        inner, beside, outer = self.frame[self._outwards((-2, 0, 2))]
+        step = inner - outer
+        return np.array([((beside - outer) * step).sum(), (step * step).sum()], np.float64)
+
+    def slopes(self, counted: np.ndarray) -> np.ndarray:
+        """float64 (2, MAX_DISTANCE): from the border outwards, sums of changes like that on it, and of their lengths.
+
+        counted  bool (H, W), of the whole frame: where the border is measured
+        """
+        places = self._outwards(range(-1, MAX_DISTANCE))
+        steps, lengths = np.diff(self.frame[places], axis=0), np.hypot(*np.diff(places, axis=1))
+        direction = steps[0] / (np.linalg.norm(steps[0], axis=-1, keepdims=True) + NOISE)
+        leads_away = np.diff(self.distance[places], axis=0) > 0.5  # and not to another part of the mask
+        weights = leads_away & counted[self._region][places][1]
+        return np.asarray((np.array([(steps * direction).sum(-1), lengths]) * weights).sum(-1))
+
+    def _outwards(self, distances: Sequence[int]) -> tuple[np.ndarray, np.ndarray]:
+        """Rows and columns (D, N) at some distances from the pixels beside the border, at right angles to it."""
         height, width = self.distance.shape
         y, x = np.nonzero((self.distance > 0) & (self.distance < 1.5))
-        away = np.hypot(self.away_x[y, x], self.away_y[y, x]) + 1e-6
-        shift_x, shift_y = 2 * self.away_x[y, x] / away, 2 * self.away_y[y, x] / away
-
-        def colours(sign: int) -> np.ndarray:
-            rows = np.clip(np.round(y + sign * shift_y), 0, height - 1).astype(int)
-            columns = np.clip(np.round(x + sign * shift_x), 0, width - 1).astype(int)
-            return np.asarray(self.frame[rows, columns])
-
-        inner, outer = colours(-1), colours(1)
-        step = inner - outer
-        return np.array([((self.frame[y, x] - outer) * step).sum(), (step * step).sum()], np.float64)
+        away, by = np.hypot(self.away_x[y, x], self.away_y[y, x]) + 1e-6, np.array(distances, np.float32)[:, None]
+        rows = np.clip(np.round(y + by * self.away_y[y, x] / away), 0, height - 1)
+        columns = np.clip(np.round(x + by * self.away_x[y, x] / away), 0, width - 1)
+        return rows.astype(int), columns.astype(int)
 
 
 def _gradient(image: np.ndarray) -> tuple[np.ndarray, np.ndarray]:

@@ -14,6 +14,7 @@ class MaskFit:
     late      frames by which they are late, negative if early, see `lateness`
     tracked   whether they come from tracking: they are wide enough, but may miss a part of the object
     generous  whether they hold an object with so wide a margin that only what they cover goes
+    blurred   whether its fast edges are blurred beyond the rim, see `MotionBlur`
     """
 
     follows: bool = False
@@ -23,6 +24,7 @@ class MaskFit:
     late: int = 0
     tracked: bool = False
     generous: bool = False
+    blurred: bool = False
 
     @property
     def outlined(self) -> bool:

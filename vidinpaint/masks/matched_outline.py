@@ -21,12 +21,13 @@ MIN_PEAK = 1.2
 or shrunk, or whose frames were compressed; at most 1.0 for 513 imposed masks."""
 
 
-def outline_miss(frames: Frames, masks: Frames) -> int | None:
+def outline_miss(frames: Frames, masks: Frames, side: int = SIDE) -> int | None:
     """Pixels, 0 or more; None if no outline is found.
 
     frames float32 (H, W, 3) in [0, 1], and their masks bool (H, W), True = inpaint
+    side   at which they are compared; a soft edge needs a smaller one. Default: 240 pixels
     """
-    scale = min(1.0, SIDE / min(masks[0].shape))
+    scale = min(1.0, side / min(masks[0].shape))
 
     def small(image: np.ndarray) -> np.ndarray:
         return cv2.resize(np.asarray(image, np.float32), None, fx=scale, fy=scale, interpolation=cv2.INTER_AREA)

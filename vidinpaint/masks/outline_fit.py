@@ -5,6 +5,7 @@ from vidinpaint.masks.fit import MaskFit
 from vidinpaint.masks.fringe import fringe_width, has_edge_on_most_sides, mixes_across_border
 from vidinpaint.masks.margin import margin_width
 from vidinpaint.masks.matched_outline import outline_miss
+from vidinpaint.masks.soft_edge import SOFT_LINES, soft_edge_width
 
 MORE = 2  # pixels beyond the measured fringe: masks are not equally tight everywhere
 MORE_MOVING, MOST = 0.012, 8
@@ -27,6 +28,13 @@ def outline_fit(frames: Frames, masks: Frames, moving: bool) -> MaskFit:
         fringe = fringe_width(frames, masks)
         is_outline = fringe and has_edge_on_most_sides(frames, masks)
         return MaskFit(follows=True, rim=fringe + MORE) if is_outline else MaskFit()
+    fit, soft = _fit_of_moving(frames, masks), soft_edge_width(frames, masks)
+    if soft and (fit.rim or (not fit.outlined and outline_miss(frames, masks, SOFT_LINES) is not None)):
+        return MaskFit(follows=True, rim=max(fit.rim, soft))
+    return fit
+
+
+def _fit_of_moving(frames: Frames, masks: Frames) -> MaskFit:
     side = min(masks[0].shape)
     block = max(1, side // LINES)
     more = max(MORE, min(int(MORE_MOVING * side), MOST * block))

@@ -18,6 +18,7 @@ from vidinpaint.masks.growing import grown
 from vidinpaint.masks.late import MOST_LATE, TimelyMasks, lateness
 from vidinpaint.masks.masks import Masks
 from vidinpaint.masks.missing import MissingMasks, ReadFrames, missing_ranges
+from vidinpaint.masks.motion_blur import MotionBlur
 from vidinpaint.masks.moving_object import hold_moving_object
 from vidinpaint.masks.outline_fit import outline_fit
 from vidinpaint.masks.specs import MaskSpec
@@ -66,7 +67,7 @@ class MeasureFit(Settings):
             drawn = _completed(reader, timeline, given_masks.as_drawn(), outlines)
             outline = _outline(reader, timeline, given_masks, drawn)
             follows = outline.follows or fit.unsteady or bool(fit.late)
-            fit = replace(fit, follows=follows, rim=outline.rim, generous=outline.generous)
+            fit = replace(fit, follows=follows, rim=outline.rim, generous=outline.generous, blurred=outline.blurred)
         if self.tracked and _move(given_masks):
             fit = replace(fit, follows=True, tracked=not fit.rim)
         return fit
@@ -101,6 +102,9 @@ def _outline(reader: Reader, timeline: Timeline, given: Masks, drawn: Masks) -> 
     chosen, moving = _chosen(given, range(len(given))), _move(given)  # of those given, or all would be completed
     sample = _sample(reader, timeline, drawn, chosen)
     fit = outline_fit(*sample, moving)
+    if moving and fit.rim:
+        frames = [np.ascontiguousarray(reader.info.turn.inverse()(frame)) for frame in sample[0]]
+        return replace(fit, blurred=MotionBlur(drawn, timeline.shots, fit.rim).shows_in(chosen, frames))
     if fit.follows or not (moving and end_in_shadow(*sample)):
         return fit
     pairs, grey = _chosen(given, range(len(given) - 1)), ClipFrames(reader, timeline.pts).grey
@@ -150,7 +154,11 @@ class FitMasks:
         if not mask_fit.rim:
             return masks.with_note("the masks outline an object: its shadow goes with it, unless --no-shadows is given")
         note = f"the masks end inside what they mark: {mask_fit.rim} pixels more were inpainted around (--grow 0: none)"
-        return masks.edited((), lambda start, stop, given: grown(given, mask_fit.rim), note)
+        wider = masks.edited((), lambda start, stop, given: grown(given, mask_fit.rim), note)
+        if not mask_fit.blurred:
+            return wider
+        note = "where the object moves fast, its motion blur was inpainted, too (--grow 0: not)"
+        return wider.completed(MotionBlur(masks, timeline.shots, mask_fit.rim), note)
 
 
 def _completed(reader: Reader, timeline: Timeline, masks: Masks, fit: MaskFit) -> Masks:

@@ -5,7 +5,7 @@ unchanged. Pixel work happens on float RGB crops made from them (`vidinpaint.vid
 """
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from fractions import Fraction
 from typing import Literal
 
@@ -114,6 +114,11 @@ class Clip:
     def frame(self, t: int) -> "Clip":
         """Its frame t alone, counted from its own first one, as views."""
         return self.cut(self.first + t, self.first + t + 1)
+
+    def tail(self, start: int) -> "Clip":
+        """A copy of the frames from an absolute index on, which holds no memory of the others; it may have none."""
+        kept = self.cut(max(start, self.first), self.first + len(self))
+        return replace(kept, planes=tuple(plane.copy() for plane in kept.planes))
 
     def cut(self, start: int, stop: int) -> "Clip":
         """The frames with absolute indices start:stop, as views."""

@@ -39,6 +39,10 @@ class Reader(Protocol):
         """Frames start:stop of the range; pts int64 (T,) are the time stamps that a scan found."""
         ...
 
+    def forget_before(self, index: int) -> None:
+        """Free the earlier frames among those that are kept for the next `read`."""
+        ...
+
     def locate(self, pts: np.ndarray) -> SourceRange:
         """The position in the whole source of the frames that a scan found, pts int64 (T,). Decodes nothing."""
         ...

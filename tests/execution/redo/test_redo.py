@@ -302,7 +302,7 @@ def test_after_an_interruption_the_old_result_is_there_and_can_be_changed(
     before, files = output.read_bytes(), {path.name for path in work.iterdir()}
 
     def interrupted(run: WindowRun) -> None:
-        run.compute(run.read(run.windows[0]), run.write)
+        run.process(run.windows[0])
         raise KeyboardInterrupt
 
     with monkeypatch.context() as patch:

@@ -60,7 +60,7 @@ def inpainted_in_order(scene: Scene, order: list[int]) -> dict[int, np.ndarray]:
         run.make_plan({})
         assert len(run.plan.windows) == 4
         for index in order:
-            run.compute(run.read(run.plan.windows[index]), keep)
+            keep(run.compute(run.read(run.plan.windows[index])))
     return inpainted
 
 

@@ -7,6 +7,7 @@ from typing import Any
 import pytest
 
 from vidinpaint.core.window import Box, Window
+from vidinpaint.execution.runners import threads
 from vidinpaint.execution.runners.threads import run_threads
 
 
@@ -14,9 +15,9 @@ from vidinpaint.execution.runners.threads import run_threads
 def test_only_small_frames_are_read_ahead(width: int, height: int, ahead: bool) -> None:
     read, was_read, written = [Event(), Event()], [], []
 
-    def compute(index: int, pass_on: Any) -> None:
+    def compute(index: int) -> int:
         was_read.append(read[1].wait(60 if ahead else 0.2))
-        pass_on(index)
+        return index
 
     run: Any = SimpleNamespace(
         windows=[Window(index, 0, 0, 120, 0, 136, (Box(0, 0, 99, 99),)) for index in range(2)],
@@ -27,3 +28,16 @@ def test_only_small_frames_are_read_ahead(width: int, height: int, ahead: bool) 
     )
     run_threads(run)
     assert (was_read, written) == ([ahead, True], [0, 1])
+
+
+@pytest.mark.parametrize(("cores", "lines", "in_turn"), [(2, 1080, True), (8, 1080, False), (2, 480, False)])
+def test_large_frames_take_turns_on_few_cores(
+    monkeypatch: pytest.MonkeyPatch, cores: int, lines: int, in_turn: bool
+) -> None:
+    serial: list[Any] = []
+    monkeypatch.setattr(threads, "machine_cores", lambda: cores)
+    monkeypatch.setattr(threads, "run_serial", serial.append)
+    reader = SimpleNamespace(info=SimpleNamespace(width=lines * 16 // 9, height=lines))
+    run: Any = SimpleNamespace(windows=[], values={"reader": reader})
+    run_threads(run)
+    assert bool(serial) == in_turn

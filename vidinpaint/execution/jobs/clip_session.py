@@ -195,7 +195,7 @@ class ClipSession:
         self._store_last_frames(shared=True)
         window = self.plan.windows[index]
         facts = self.run.watch.of(window)
-        self.run.compute(self.run.read(window), self.run.write)
+        self.run.process(window)
         return facts
 
     def compute_missing(self, runner: Callable[[WindowRun], None]) -> None:

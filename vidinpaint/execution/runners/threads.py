@@ -7,17 +7,20 @@ phases overlap in time, but the windows stay in order.
 """
 
 from collections.abc import Callable
-from functools import partial
 from queue import Empty, Full, Queue
 from threading import Event, Thread
 from typing import Any
 
+from vidinpaint.core.machine_cores import machine_cores
 from vidinpaint.core.window import Window
+from vidinpaint.execution.runners.serial import run_serial
 from vidinpaint.execution.runners.window_run import WindowRun
 
 POLL_INTERVAL = 0.1  # seconds between checks whether another phase has failed
 HUGE_CROPS, HUGE_FRAMES = 30_000_000, 100_000_000
 """Pixels of a window beside which the next one is not read: that takes a few per cent of the time of computing it."""
+FEW_CORES, LARGE_FRAME = 2, 1_000_000
+"""So few cores are kept busy by each phase alone; with frames of so many pixels, two at once only took more memory."""
 
 
 class _Stopped(Exception):
@@ -25,7 +28,9 @@ class _Stopped(Exception):
 
 
 def run_threads(run: WindowRun) -> None:
-    """Read, compute and write every window of the run, each of the three in a thread of its own."""
+    """Read, compute and write every window of the run, each in a thread of its own; but see `FEW_CORES`."""
+    if _takes_turns(run):
+        return run_serial(run)
     windows = run.windows
     stop = Event()
     failures: list[BaseException] = []
@@ -55,7 +60,7 @@ def run_threads(run: WindowRun) -> None:
     try:
         for _ in windows:
             # no variable holds the values: they are large, and are freed as soon as they are written
-            run.compute(_take(to_compute, stop), partial(_put, to_write, stop))
+            _put(to_write, stop, run.compute(_take(to_compute, stop)))
             to_compute.task_done()
         while writing.is_alive():
             writing.join(POLL_INTERVAL)  # a wait without a timeout would delay Ctrl-C
@@ -67,6 +72,11 @@ def run_threads(run: WindowRun) -> None:
         writing.join()
     if failures:
         raise failures[0]
+
+
+def _takes_turns(run: WindowRun) -> bool:
+    info = run.values["reader"].info
+    return bool(info.width * info.height >= LARGE_FRAME and machine_cores() <= FEW_CORES)
 
 
 def _guarded(phase: Callable[[], None], stop: Event, failures: list[BaseException]) -> None:

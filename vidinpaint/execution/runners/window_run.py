@@ -26,8 +26,6 @@ from vidinpaint.numerics.resampling import repeated
 LARGE = 10_000_000  # pixels of a window's crops from which on memory is returned after each stage, which costs time
 PATIENCE, LEAST_PATIENCE = 2.0, 10.0
 """Times as long as a window took, and seconds more, that it waits for the one before it, whose worker may be lost."""
-PassOn = Callable[[dict[str, Any]], None]
-"""Called with the values of a computed window that the write phase reads."""
 Inspect = Callable[[Window, Mapping[str, Any], Sequence[Canvas], WindowCheck | None], None]
 """Called with every window before it is written: all its values, its canvases, the result of its check."""
 Store = Callable[[Window, WindowFacts], None]
@@ -76,12 +74,18 @@ class WindowRun:
         """Run the plan phase, except for the values that are `known`."""
         self.values = self.graph.run("plan", {**self.values, **known}, self.watch.clip, keep=True, known=known)
 
+    def process(self, window: Window) -> None:
+        """Read, compute and write a window; only the result takes memory beside the encoder, which needs much."""
+        computed = self.compute(self.read(window))
+        self.release(window)
+        self.write(computed)
+
     def read(self, window: Window) -> dict[str, Any]:
         """Run the read phase and return its values."""
         return self._phase("read", {**self.values, "window": window})
 
-    def compute(self, values: Mapping[str, Any], pass_on: PassOn) -> None:
-        """Run the compute and the merge phase; `pass_on` is called with the values that the write phase reads."""
+    def compute(self, values: Mapping[str, Any]) -> dict[str, Any]:
+        """Run the compute and the merge phase, and return the values that the write phase reads."""
         window: Window = values["window"]
         began = monotonic()
         crops, check = self._compute_crops(values)
@@ -98,7 +102,12 @@ class WindowRun:
         done = self._merge(values, crops, self._neighbours(window, LEAST_PATIENCE + PATIENCE * (monotonic() - began)))
         if self.inspect:
             self.inspect(window, done, canvases, check)
-        pass_on({name: done[name] for name in {"window", *self.graph.reads("write")}})
+        return {name: done[name] for name in {"window", *self.graph.reads("write")}}
+
+    def release(self, window: Window) -> None:
+        """Free the frames that were read for a window, but those of the next one; not while another one is read."""
+        following = self.plan.next_to(window, 1)
+        self.values["reader"].forget_before(following.read_start if following else window.stop)
 
     def write(self, values: Mapping[str, Any]) -> None:
         """Run the write phase, and store the window."""

@@ -59,6 +59,9 @@ class ArrayReader:
             planes[:, t] = self._planes(index)
         return Clip(tuple(planes), self.info.format, self.info.colour, window_pts, self.info.time_base, start)
 
+    def forget_before(self, index: int) -> None:
+        """See `Reader`; it keeps no frames of its own."""
+
     def reopen(self) -> "ArrayReader":
         return ArrayReader(self._frames, self.start, self.end, self.info.rate)
 

@@ -214,6 +214,10 @@ class FileReader:
         self._last = Clip(planes, format, self.info.colour, window_pts, self.info.time_base, start)
         return self._last
 
+    def forget_before(self, index: int) -> None:
+        """See `Reader`."""
+        self._last = self._last.tail(index) if self._last else None
+
     def _take_overlap(self, start: int, planes: tuple[np.ndarray, ...]) -> int:
         """Copy the kept frames from `start` on and count them; all kept ones are freed before new ones take memory."""
         last, self._last = self._last, None

@@ -71,6 +71,10 @@ class FolderReader:
         self._last = Clip(planes, self.info.format, self.info.colour, window_pts, self.info.time_base, start)
         return self._last
 
+    def forget_before(self, index: int) -> None:
+        """See `Reader`."""
+        self._last = self._last.tail(index) if self._last else None
+
     def _reused(self, index: int) -> list[np.ndarray] | None:
         """The planes of a frame if the last window contains it."""
         last = self._last

@@ -16,8 +16,9 @@ from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.resampling import block_any, block_means, enlarged
 from vidinpaint.planning import windows
 from vidinpaint.propagation.detail import with_detail
-from vidinpaint.propagation.full_size_luma import luma_codes
+from vidinpaint.propagation.full_size_luma import NO_LUMA, luma_codes
 from vidinpaint.stages.composite import Composite
+from vidinpaint.stages.crop import CropMask
 from vidinpaint.video.pixels.blocks import rgb_in_blocks
 from vidinpaint.video.pixels.colour import rgb_from_planes
 
@@ -119,3 +120,42 @@ def test_blocks_are_written_into_ten_bit_planes_under_the_mask_only() -> None:
     written = Composite()(clip, mask, [canvas], window).planes[0]
     assert (written[~mask] == 512).all()
     assert np.abs(written[mask] - (64 + 876 * luma[mask[0][crop.slices]])).max() <= 1
+
+
+@pytest.mark.parametrize("block", [2, 4])
+def test_the_colour_of_what_is_removed_does_not_tint_the_fill(monkeypatch: pytest.MonkeyPatch, block: int) -> None:
+    _in_blocks(monkeypatch, block)
+    truth, masks = _scene(0)[:4], box_masks(4, H, W, (81, 45, 42, 38))
+    red, green = (np.where(masks[..., None], paint, truth) for paint in 255 * np.eye(3, dtype=np.uint8)[:2])
+    assert np.array_equal(vidinpaint.inpaint(red, masks, grow=0), vidinpaint.inpaint(green, masks, grow=0))
+
+
+def _grey_clip() -> Clip:
+    format = PixelFormat("yuv420p", "yuv", 8, 1, 1)
+    planes = tuple(np.full((1, *format.plane_shape(plane, 64, 64)), 128, np.uint8) for plane in range(3))
+    return Clip(planes, format, Colour("bt709", True), np.zeros(1, np.int64), Fraction(1, 25))
+
+
+def test_blocks_beside_a_mask_stay_known_and_lose_the_colour_that_has_leaked() -> None:
+    clip, mask, crop = _grey_clip(), box_masks(1, 64, 64, (20, 20, 20, 20)), Box(0, 0, 64, 64)
+    clip.planes[0][:, 18:20], clip.planes[1][:, 9:21, 9:21] = 90, 160
+    hidden = CropMask(fringe=False)(clip, mask, crop, Window(0, 0, 0, 1, 0, 1, (crop,), 2))
+    assert np.array_equal(hidden, mask[:, ::2, ::2])
+    assert np.abs(255 * rgb_in_blocks(clip, crop, 2, hidden) - clip.planes[0][:, ::2, ::2, None])[~hidden].max() < 0.5
+
+
+def test_what_the_canvas_has_beside_the_mask_leaves_no_line_in_it() -> None:
+    clip, mask, crop = _grey_clip(), box_masks(1, 64, 64, (20, 20, 20, 20)), Box(0, 0, 64, 64)
+    source = block_any(mask, 2).astype(np.uint8)
+    pixels = np.stack([source * np.float32(128 / 255)] * 3, -1)
+    canvas = Canvas(pixels, source, luma=np.full(mask.shape, NO_LUMA, np.int16))
+    assert (Composite()(clip, mask, [canvas], Window(0, 0, 0, 1, 0, 1, (crop,), 2)).planes[0] == 128).all()
+
+
+@pytest.mark.parametrize("block", [2, 4])
+def test_grain_that_is_finer_than_a_block_does_not_freeze(monkeypatch: pytest.MonkeyPatch, block: int) -> None:
+    _in_blocks(monkeypatch, block)
+    noisy = 100 + 50 * pan(T, H, W, 0) + np.random.default_rng(0).normal(0, 3, (T, H, W, 1))
+    masks = box_masks(T, H, W, (80, 44, 40, 40))
+    changes = np.diff(_fine(vidinpaint.inpaint(noisy.astype(np.uint8), masks, grow=0), block), axis=0)
+    assert changes[masks[1:]].std() == pytest.approx(changes[~masks[1:]].std(), rel=0.25)

@@ -5,20 +5,24 @@ is measured by the local variance of the difference of neighbouring frames, with
 pixels that move have much variance and get nothing. The calmer quarter of all resting places around the masks gives
 the clip's noise; where the camera moves there are none, and nothing is added. The added noise has the same covariance
 of channels and correlation of neighbouring pixels. It is computed from the numbers of frame, row and column, so that
-it does not depend on windows, crops or threads.
+it does not depend on windows, crops or threads. In a canvas of blocks, the luma gets what is finer than these.
 """
 
 from dataclasses import dataclass
+from math import isqrt
 
 import cv2
 import numpy as np
 
 from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.core.flow_pair import FlowPair
+from vidinpaint.core.window import Box
 from vidinpaint.numerics.channels import channel_mean, per_channel, pixels_where
-from vidinpaint.numerics.kernels import kernel, run_in_ranges
 from vidinpaint.numerics.morphology import bounding_box, dilate
+from vidinpaint.numerics.resampling import block_means, enlarged
 from vidinpaint.numerics.threads import copied, in_threads
+from vidinpaint.numerics.white_noise import white_noise
+from vidinpaint.propagation.full_size_luma import NO_LUMA, WHITE
 
 PLACE = 15  # pixels per side of a place, the area over which variance is measured
 RING = 40  # pixels around the masks where noise is measured
@@ -69,7 +73,8 @@ def add_grain(
         return canvas
     corner = (place[0] + rows.start, place[1] + columns.start)
     root = strength * _root(noise)
-    pixels = copied(canvas.pixels)
+    pixels, fine = copied(canvas.pixels), strength * _fine_noise(canvas)
+    luma = copied(canvas.luma) if fine and canvas.luma is not None else canvas.luma
 
     def add(t: int) -> None:  # frame by frame: crops are large
         if box := bounding_box(missing[t] > 0):
@@ -77,9 +82,43 @@ def add_grain(
             own = corner[0] + box.y, corner[1] + box.x
             added = cv2.transform(_field(first + t, own, (1, *deviation.shape), noise.correlation, seed)[0], root)
             view[:] = pixels_where(deviation > 0, np.clip(view + per_channel(deviation) * added, 0, 1), view)
+            if fine and luma is not None:
+                white = white_noise(first + t, own, (1, *deviation.shape, canvas.block**2), seed + 1)[0]
+                _add_within_blocks(luma[t], box.moved(columns.start, rows.start), fine * deviation[..., None] * white)
 
     in_threads(add, range(len(missing)))
-    return Canvas(pixels, canvas.source, luma=canvas.luma)
+    return Canvas(pixels, canvas.source, luma=luma)
+
+
+def _fine_noise(canvas: Canvas) -> float:
+    """Standard deviation, in codes of the canvas's luma, of the noise within its blocks; 0 if there is hardly any."""
+    luma, block = canvas.luma, canvas.block
+    if luma is None:
+        return 0.0
+
+    def variances(pair: int) -> np.ndarray:
+        hidden = np.logical_or.reduce(canvas.source[pair : pair + 2].astype(bool))
+        change = luma[pair + 1].astype(np.float32) - luma[pair]
+        squares = block_means(np.square(change - enlarged(block_means(change, block), block)), block)
+        ring = dilate(hidden, RING, "square") & ~dilate(hidden, PLACE // 2 + 2, "square")
+        return np.asarray(cv2.blur(squares, (PLACE, PLACE))[ring])
+
+    places = np.concatenate(in_threads(variances, _pairs(len(luma))))
+    variance = float(np.quantile(places, CALM)) / 2 if len(places) >= MIN_PLACES else 0.0
+    return float(np.sqrt(variance / (1 - block**-2))) if variance > (MIN_NOISE * WHITE) ** 2 else 0.0
+
+
+def _add_within_blocks(luma: np.ndarray, box: Box, noise: np.ndarray) -> None:
+    """Add noise (h, w, block * block) to the known luma of a box of blocks; their means have had theirs, and stay."""
+    block = isqrt(noise.shape[2])
+    blocks = luma.reshape(len(luma) // block, block, -1, block).swapaxes(1, 2)[box.slices]
+    added = (noise - noise.mean(2, keepdims=True)).reshape(blocks.shape)
+    blocks[:] = np.where(blocks == NO_LUMA, NO_LUMA, np.maximum(np.rint(blocks + added), 0))
+
+
+def _pairs(frames: int) -> list[int]:
+    """The first frames of the pairs on which noise is measured."""
+    return sorted({int(pair) for pair in np.linspace(0, frames - 2, min(PAIRS, frames - 1))})
 
 
 def measure_noise(pixels: np.ndarray, inpainted: np.ndarray, flow: FlowPair | None = None) -> Noise | None:
@@ -89,8 +128,8 @@ def measure_noise(pixels: np.ndarray, inpainted: np.ndarray, flow: FlowPair | No
     """
     if len(pixels) < 2 or not inpainted.any():
         return None
-    pairs = np.unique(np.linspace(0, len(pixels) - 2, min(PAIRS, len(pixels) - 1)).astype(int))
-    measured = [one for one in in_threads(lambda pair: _around(pixels, inpainted, flow, pair), pairs.tolist()) if one]
+    pairs = _pairs(len(pixels))
+    measured = [one for one in in_threads(lambda pair: _around(pixels, inpainted, flow, pair), pairs) if one]
     places = [variance[ring] for _, ring, variance in measured]
     if not places or sum(map(len, places)) < MIN_PLACES:
         return None
@@ -202,33 +241,7 @@ def _field(
     """float32 (T, H, W, 3): noise of variance 1, channels independent, neighbours correlated."""
     T, H, W = shape
     down, across = _tap(correlation[0]), _tap(correlation[1])
-    white = np.empty((T, H + 2, W + 2, 3))
-    run_in_ranges(_white_noise, H + 2, np.uint64(seed), first, corner[0] - 1, corner[1] - 1, white)
+    white = white_noise(first, (corner[0] - 1, corner[1] - 1), (T, H + 2, W + 2, 3), seed)
     rows = white[:, :, 1:-1] + across * (white[:, :, :-2] + white[:, :, 2:])
     total = down * rows[:, :-2] + rows[:, 1:-1] + down * rows[:, 2:]
     return np.asarray(total / np.sqrt((1 + 2 * down**2) * (1 + 2 * across**2)), np.float32)
-
-
-@kernel
-def _white_noise(start, stop, seed, first, top, left, white):  # type: ignore[no-untyped-def]
-    """Nearly normal noise, mean 0, variance 1, by absolute frame, row, column and channel, for the rows start to stop.
-
-    Four uniform numbers from one hash are summed (Steele et al. 2014, SplitMix64).
-    """
-    T, _, W, C = white.shape
-    for t in range(T):
-        for y in range(start, stop):
-            for x in range(W):
-                for c in range(C):
-                    state = seed + np.uint64(first + t) * np.uint64(0x9E3779B97F4A7C15)
-                    state += np.uint64(top + y + 1) * np.uint64(0xD1B54A32D192ED03)
-                    state += np.uint64(left + x + 1) * np.uint64(0xABC98388FB8FAC03)
-                    state += np.uint64(c + 1) * np.uint64(0x8CB92BA72F3D8DD7)
-                    for _ in range(2):
-                        state = (state ^ (state >> np.uint64(30))) * np.uint64(0xBF58476D1CE4E5B9)
-                        state = (state ^ (state >> np.uint64(27))) * np.uint64(0x94D049BB133111EB)
-                        state = state ^ (state >> np.uint64(31))
-                    total = 0.0
-                    for k in range(4):
-                        total += np.float64((state >> np.uint64(16 * k)) & np.uint64(0xFFFF)) / 65536.0
-                    white[t, y, x, c] = (total - 2.0 + 2.0 / 65536.0) * np.sqrt(3.0)

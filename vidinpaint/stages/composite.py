@@ -12,10 +12,14 @@ from vidinpaint.core.clip import Clip
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box, Window
+from vidinpaint.numerics.channels import pixels_where
 from vidinpaint.numerics.morphology import bounding_box
+from vidinpaint.numerics.resampling import repeated
 from vidinpaint.numerics.threads import copied, in_threads
 from vidinpaint.propagation.detail import REACH, with_detail
-from vidinpaint.video.pixels.colour import composite_into_planes, luma_of
+from vidinpaint.propagation.full_size_luma import luma_codes
+from vidinpaint.video.pixels.blocks import rgb_in_blocks
+from vidinpaint.video.pixels.colour import composite_into_planes, luma_from_planes, luma_of
 
 
 @dataclass(frozen=True)
@@ -48,21 +52,16 @@ class Composite(Settings):
 
     def _write_blocks(self, result: Clip, crop: Box, canvas: Canvas, masks: np.ndarray) -> None:
         """A frame at a time, and only around its mask: all of them at full size would take too much memory."""
-        block, whole_luma = canvas.block, canvas.luma
-        assert whole_luma is not None
 
         def write(t: int) -> None:
             around = bounding_box(canvas.source[t].astype(bool))
             if not around:
                 return
             around = around.expanded(REACH, REACH, *canvas.source.shape[:0:-1])
-            box = around.in_pixels(block, crop)
-            inside = box.within(crop)
-            luma = whole_luma[t, inside.y :, inside.x :][: block * around.height, : block * around.width]
-            blocks = canvas.pixels[t][around.slices]
-            pixels = with_detail(blocks, luma_of(blocks, result.colour), luma)[None, : box.height, : box.width]
-            planes, mask = tuple(plane[t : t + 1] for plane in result.planes), masks[t : t + 1, *inside.slices]
-            composite_into_planes(planes, result.format, result.colour, box, pixels, mask, self.weight(mask))
+            box = around.in_pixels(canvas.block, crop)
+            frame, mask = result.frame(t), masks[t : t + 1, *box.within(crop).slices]
+            pixels = _at_full_size(canvas, t, around, frame, box)[None]
+            composite_into_planes(frame.planes, result.format, result.colour, box, pixels, mask, self.weight(mask))
 
         in_threads(write, range(len(masks)))
 
@@ -75,3 +74,18 @@ class Composite(Settings):
             return None
         distance = np.stack([cv2.distanceTransform(frame.astype(np.uint8), cv2.DIST_L2, 5) for frame in mask])
         return np.clip(distance / (self.feather + 1), 0, 1).astype(np.float32)
+
+
+def _at_full_size(canvas: Canvas, t: int, around: Box, frame: Clip, box: Box) -> np.ndarray:
+    """float32 (H, W, 3): a box of a frame, which is `around` in the blocks of the canvas's frame t.
+
+    Enlarging mixes neighbours; those beside the mask are the frame's, since the canvas may lack a passer-by there.
+    """
+    assert canvas.luma is not None
+    block, inpainted = canvas.block, canvas.source[t][around.slices].astype(bool)
+    shown = rgb_in_blocks(frame, box, block, inpainted[None])[0]
+    blocks = pixels_where(inpainted, canvas.pixels[t][around.slices], shown)
+    luma = luma_codes(luma_from_planes(frame, box)[0], block)
+    own = canvas.luma[t, block * around.y :, block * around.x :][: len(luma), : luma.shape[1]]
+    np.copyto(luma, own, where=repeated(inpainted, block))
+    return with_detail(blocks, luma_of(blocks, frame.colour), luma)[: box.height, : box.width]

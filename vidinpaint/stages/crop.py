@@ -22,8 +22,7 @@ class CropMask(Settings):
 
     True = inpaint. A mask that follows an object tightly leaves a fringe of the object's colours. Such pixels are
     inpainted too, so that they are not propagated, but only pixels of the mask itself are written. Where
-    the window is inpainted in blocks, so is the mask: it holds every block of which it touches a pixel or a
-    chroma sample.
+    the window is inpainted in blocks, so is the mask: it holds every block of which it touches a pixel.
     """
 
     fringe: bool = setting(True, "Whether to look for a fringe of the object's colours around the mask, and remove it.")
@@ -36,7 +35,7 @@ class CropMask(Settings):
             measured = frames_to_measure(crop_mask)
             frames = [rgb_from_planes(clip.frame(t), crop)[0] for t in measured]
             crop_mask = dilate(crop_mask, fringe_width(frames, crop_mask[measured]))
-        return crop_mask if window.block == 1 else block_any(dilate(crop_mask, 1), window.block)
+        return block_any(crop_mask, window.block)
 
 
 @dataclass(frozen=True)

@@ -20,6 +20,7 @@ from vidinpaint.inpainters.half_size import at_half_size
 from vidinpaint.inpainters.interface import VideoInpainter, inpaint_frames
 from vidinpaint.masks.masks import Masks
 from vidinpaint.numerics.channels import pixels_where
+from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.resampling import block_means, repeated
 from vidinpaint.planning.timeline import Timeline
 from vidinpaint.propagation.blurriness import blurriness
@@ -173,7 +174,8 @@ class _KeyFrames:
         if self.luma is None:
             return self._completed(number, image, unknown)
         luma, colour, height, width = self.luma[number], self.clip.colour, self.crop.height, self.crop.width
-        block, whole = len(luma) // len(image), with_detail(image, luma_of(image, colour), luma)[:height, :width]
+        clean = push_pull(image, ~unknown)  # enlarged, what is to be removed would reach into the known pixels
+        block, whole = len(luma) // len(image), with_detail(clean, luma_of(clean, colour), luma)[:height, :width]
         whole = self._completed(number, np.ascontiguousarray(whole), repeated(unknown, block, height, width))
         np.copyto(luma, luma_codes(luma_of(whole, colour), block), where=repeated(unknown, block))
         self.sources[number] = self.sources[number][::block, ::block]

@@ -171,7 +171,7 @@ def test_frugal_windows_take_less_memory_but_keep_24_frames(side: int, lengths: 
 
 @pytest.mark.parametrize(
     ("scale", "side", "thick", "block"),
-    [(1, 100, True, 1), (2, 100, True, 1), (1, 670, True, 2), (2, 670, True, 4), (1, 670, False, 1)],
+    [(1, 100, True, 1), (2, 100, True, 2), (1, 670, True, 2), (2, 670, True, 4), (1, 670, False, 1)],
 )
 def test_thick_masks_in_large_frames_get_blocks_instead_of_short_windows(
     scale: int, side: int, thick: bool, block: int

@@ -31,7 +31,9 @@ LARGE_MEMORY, LONG_ENOUGH = 2000.0, 24
 other programs, and other workers, need memory, too."""
 SHORT = 64  # frames; rather than be shorter for want of memory, windows of large frames are inpainted in blocks
 LONGEST_IN_BLOCKS = 1280  # longer side of a frame that is not halved any more: 720 lines only lost detail
-LARGE_CROPS = 1 / 3  # of a frame; beside smaller ones, the frames themselves take the memory, and blocks save none
+LARGE_CROPS, LONGEST_WITH_SMALL_CROPS = 1 / 3, 2560
+"""Share of a frame; and the same side where crops are smaller. Blocks then save time, but hardly any memory: boxes in
+sharp frames of 1080 lines lost 4 % of feature distance by them."""
 FULL_SIZE_BYTES = 5  # per crop pixel where blocks are inpainted: luma and masks
 REACH = 16  # frames for which the background stays in view as the camera moves; 8 cost 3.7 dB on a fast pan
 
@@ -164,8 +166,7 @@ class _Planner:
         """At full size, or else in the smallest blocks with which the windows need not be short."""
         for block in self._blocks(span):
             windows, length = self._longest(shot, span, start, stop, block)
-            area = max(sum(crop.area for crop in window.crops) for window in windows)
-            if length >= min(SHORT, self.settings.length) or area < LARGE_CROPS * self.width * self.height:
+            if length >= min(SHORT, self.settings.length) or not self._may_halve(windows):
                 break
         if (needed := max(map(self._bytes, windows)) / 1e6) > self.memory:
             log.warning(
@@ -173,6 +174,11 @@ class _Planner:
                 *(span[0], span[1] - 1, length, needed, self.memory),
             )
         return windows
+
+    def _may_halve(self, windows: Sequence[Window]) -> bool:
+        area = max(sum(crop.area for crop in window.crops) for window in windows)
+        longest = max(self.width, self.height) // max(window.block for window in windows)
+        return area >= LARGE_CROPS * self.width * self.height or longest > LONGEST_WITH_SMALL_CROPS
 
     def _blocks(self, span: Span) -> Iterator[int]:
         yield 1

@@ -6,7 +6,7 @@ import pytest
 from tests.scenes import box_masks, pan
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.flow.dis import Dis
-from vidinpaint.flow.downscaling import downscaled, downscaling_steps
+from vidinpaint.flow.downscaling import downscaled, downscaling_steps, longest_side
 from vidinpaint.propagation.propagate import propagate
 
 
@@ -79,3 +79,7 @@ def test_dis_keeps_its_finest_scale_on_downscaled_frames() -> None:
     assert Dis("medium").for_downscaled(1) == Dis("medium", finest=0)
     assert Dis("fast").for_downscaled(1) == Dis("fast", finest=1)
     assert Dis("medium", finest=0).for_downscaled(2) == Dis("medium", finest=0)
+
+
+def test_only_large_crops_in_blocks_get_coarser_flow() -> None:
+    assert [longest_side(960, *crop) for crop in ((1, 0.9), (2, 0.1), (2, 0.9))] == [960, 960, 640]

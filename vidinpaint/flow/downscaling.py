@@ -12,9 +12,15 @@ from vidinpaint.numerics.simd import filled, load, store
 
 MIN_KNOWN = 0.5  # share of the pixels of a block
 LONGEST = 960  # pixels: the motion of frames with a longer side is estimated on downscaled frames
+LARGE_CROPS = 1 / 3  # of a frame
 IN_BLOCKS = 2 / 3
-"""Of that, where a window is inpainted in blocks: under large objects, flow of 480 pixels was as good as that of 960
-in three clips, and takes a quarter of the memory; that of 320 was worse."""
+"""Of `LONGEST`, for large crops in blocks: under large objects, flow of 480 pixels was as good as that of 960
+in three clips, and takes a quarter of the memory; that of 320 was worse. Under boxes, that of 480 was worse, too."""
+
+
+def longest_side(longest: int, block: int, share: float) -> int:
+    """The `longest` for a crop in blocks of so many pixels, which has this share of the frame."""
+    return int(IN_BLOCKS * longest) if block > 1 and share >= LARGE_CROPS else longest
 
 
 def downscaling_steps(width: int, height: int, longest: int) -> int:

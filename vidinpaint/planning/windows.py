@@ -14,7 +14,7 @@ import numpy as np
 from vidinpaint.core.errors import MaskCoverageError
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box, Window
-from vidinpaint.flow.downscaling import IN_BLOCKS, LONGEST, downscaling_steps
+from vidinpaint.flow.downscaling import LARGE_CROPS, LONGEST, downscaling_steps, longest_side
 from vidinpaint.planning.crops import find_crops
 from vidinpaint.planning.spans import Span, find_spans, split_at_gaps
 
@@ -31,9 +31,9 @@ LARGE_MEMORY, LONG_ENOUGH = 2000.0, 24
 other programs, and other workers, need memory, too."""
 SHORT = 64  # frames; rather than be shorter for want of memory, windows of large frames are inpainted in blocks
 LONGEST_IN_BLOCKS = 1280  # longer side of a frame that is not halved any more: 720 lines only lost detail
-LARGE_CROPS, LONGEST_WITH_SMALL_CROPS = 1 / 3, 2560
-"""Share of a frame; and the same side where crops are smaller. Blocks then save time, but hardly any memory: boxes in
-sharp frames of 1080 lines lost 4 % of feature distance by them."""
+LONGEST_WITH_SMALL_CROPS = 2560
+"""The same where crops are smaller than `LARGE_CROPS`. Blocks then save time, but hardly any memory: boxes in
+sharp frames of 1080 lines had a feature distance that was 3 % larger."""
 FULL_SIZE_BYTES = 5  # per crop pixel where blocks are inpainted: luma and masks
 REACH = 16  # frames for which the background stays in view as the camera moves; 8 cost 3.7 dB on a fast pan
 
@@ -123,7 +123,7 @@ def make_windows(
 def window_bytes(window: Window, frame_bytes: int, width: int, height: int) -> int:
     """Bytes that the frames and crops of a window take at the peak; the parameters as for `make_windows`."""
     frames, block = frame_bytes * (window.read_stop - window.read_start), window.block
-    longest = LONGEST if block == 1 else int(IN_BLOCKS * LONGEST)
+    longest = longest_side(LONGEST, block, max((crop.area for crop in window.crops), default=0) / (width * height))
     crop_bytes = CROP_BYTES + (0 if downscaling_steps(width // block, height // block, longest) else FLOW_BYTES)
     if block == 1:
         return FRAME_COPIES * frames + crop_bytes * window.crop_pixels

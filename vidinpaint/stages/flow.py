@@ -14,7 +14,7 @@ from vidinpaint.core.registry import build, load, names
 from vidinpaint.core.settings import Settings, Table, setting
 from vidinpaint.core.window import Box
 from vidinpaint.flow.automatic import best_method
-from vidinpaint.flow.downscaling import IN_BLOCKS, LONGEST, downscaled, downscaling_steps
+from vidinpaint.flow.downscaling import LONGEST, downscaled, downscaling_steps, longest_side
 from vidinpaint.flow.estimate import Guess, corrected_flow, first_flow, refined_flow
 from vidinpaint.flow.interface import FlowMethod
 from vidinpaint.flow.learned_completion import LearnedCompletion
@@ -87,7 +87,8 @@ class EstimateFlow(Settings):
         width, height = clip.width // at_rest.block, clip.height // at_rest.block
         follows = follows_object(at_rest.inpainted)
         strokes = are_strokes(unknown, height)
-        steps = downscaling_steps(width, height, self.longest if at_rest.block == 1 else int(IN_BLOCKS * self.longest))
+        longest = longest_side(self.longest, at_rest.block, unknown[0].size / (width * height))
+        steps = downscaling_steps(width, height, longest)
         if strokes and not (follows or come_and_go(unknown)) and unknown.size <= FEW_PIXELS:
             steps = max(0, steps - 1)
         frames, unknown = downscaled(at_rest.pixels, unknown, steps)

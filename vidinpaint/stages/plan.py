@@ -82,7 +82,7 @@ class MakePlanWithBlocks(MakePlan):
 
     blocks: bool = setting(
         True,
-        "Whether large masks in large frames are inpainted in blocks of 2 x 2 or 4 x 4 pixels, and get their detail"
+        "Whether thick masks in large frames are inpainted in blocks of 2 x 2 or 4 x 4 pixels, and get their detail"
         " afterwards, where windows would otherwise be short.",
     )
 

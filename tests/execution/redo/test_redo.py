@@ -67,10 +67,10 @@ def computed(monkeypatch: pytest.MonkeyPatch) -> list[tuple[int, int]]:
     ranges: list[tuple[int, int]] = []
     compute = WindowRun.compute
 
-    def counted(run: WindowRun, values: Any, pass_on: Any) -> None:
+    def counted(run: WindowRun, values: Any) -> dict[str, Any]:
         window: Window = values["window"]
         ranges.append((window.start, window.stop))
-        compute(run, values, pass_on)
+        return compute(run, values)
 
     monkeypatch.setattr(WindowRun, "compute", counted)
     return ranges

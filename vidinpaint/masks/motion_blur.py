@@ -10,12 +10,11 @@ import cv2
 import numpy as np
 
 from vidinpaint.masks.border import Frames, signed_distance
+from vidinpaint.masks.carrying import SIDE, small
 from vidinpaint.masks.masks import Masks
 from vidinpaint.masks.soft_edge import edge_slopes
-from vidinpaint.numerics.resampling import shrunk
 from vidinpaint.numerics.threads import in_threads
 
-SIDE = 480  # pixels of the longer side of masks between which distances are measured
 HALF_WAY, MOST = 0.5, 0.06  # of the motion in a frame, and of the frame's shorter side
 SPARE = 0.25  # of the rim, beyond the blur
 MIN_SLOPE = 0.15
@@ -67,5 +66,5 @@ class MotionBlur:
 
 
 def _distance(mask: np.ndarray) -> np.ndarray:
-    small = shrunk(mask.view(np.uint8), SIDE) > 0
-    return np.asarray(signed_distance(small).clip(-SIDE, SIDE) * (len(mask) / len(small)))
+    reduced = small(mask.view(np.uint8)) > 0
+    return np.asarray(signed_distance(reduced).clip(-SIDE, SIDE) * (len(mask) / len(reduced)))

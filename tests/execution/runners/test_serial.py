@@ -17,7 +17,7 @@ from vidinpaint.video.files.reader import FileReader
 @pytest.fixture(scope="module")
 def clip(tmp_path_factory: pytest.TempPathFactory) -> Path:
     path = tmp_path_factory.mktemp("serial") / "clip.mp4"
-    write_frames(path, np.rint(255 * pan(16, 64, 96, 1.0)).astype(np.uint8))
+    write_frames(path, np.rint(255 * pan(48, 64, 96, 1.0)).astype(np.uint8))
     return path
 
 
@@ -37,7 +37,7 @@ def test_only_the_result_is_alive_beside_the_encoder(
 
     monkeypatch.setattr(WindowRun, "_merge", watched_merge)
     monkeypatch.setattr(WindowRun, "write", watched_write)
-    settings = ["plan.length=8", "plan.context=2"]
+    settings = ["plan.length=24", "plan.context=2"]
     vidinpaint.inpaint(clip, "30,20,12,12", tmp_path / "out.mp4", runner="serial", settings=settings)
     assert alive == [[False, False]] * 2
 
@@ -53,3 +53,15 @@ def test_frames_that_a_reader_has_kept_are_not_decoded_again(
         monkeypatch.setattr(reader, "_frame_at", lambda stamp: calls.append(stamp) or frame_at(stamp))
         assert np.array_equal(reader.read(pts, 6, 16).planes[0], other.read(pts, 6, 16).planes[0])
     assert len(calls) == decoded
+
+
+def test_the_frame_before_a_mask_begins_is_decoded_once(
+    monkeypatch: pytest.MonkeyPatch, clip: Path, tmp_path: Path
+) -> None:
+    calls, frame_at = [], FileReader._frame_at
+    monkeypatch.setattr(FileReader, "_frame_at", lambda *call: calls.append(call) or frame_at(*call))
+    masks = np.zeros((48, 64, 96), bool)
+    masks[40:, 20:32, 30:42] = True
+    settings = ["plan.length=24", "plan.context=2"]
+    vidinpaint.inpaint(clip, masks, tmp_path / "out.mkv", grow=0, codec="ffv1", runner="serial", settings=settings)
+    assert len(calls) == len(set(calls)) >= 48

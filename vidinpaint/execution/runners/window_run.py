@@ -77,7 +77,7 @@ class WindowRun:
     def process(self, window: Window) -> None:
         """Read, compute and write a window; only the result takes memory beside the encoder, which needs much."""
         computed = self.compute(self.read(window))
-        self.release(window)
+        self._release(window)
         self.write(computed)
 
     def read(self, window: Window) -> dict[str, Any]:
@@ -104,10 +104,10 @@ class WindowRun:
             self.inspect(window, done, canvases, check)
         return {name: done[name] for name in {"window", *self.graph.reads("write")}}
 
-    def release(self, window: Window) -> None:
-        """Free the frames that were read for a window, but those of the next one; not while another one is read."""
-        following = self.plan.next_to(window, 1)
-        self.values["reader"].forget_before(following.read_start if following else window.stop)
+    def _release(self, window: Window) -> None:
+        """Free the frames that were read for a window, but those of the next one."""
+        following = self.plan.windows[window.index + 1 : window.index + 2]
+        self.values["reader"].forget_before(following[0].read_start if following else window.stop)
 
     def write(self, values: Mapping[str, Any]) -> None:
         """Run the write phase, and store the window."""

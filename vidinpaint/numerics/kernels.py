@@ -19,7 +19,7 @@ from typing import Any
 import numba
 import numpy as np
 
-from vidinpaint.numerics.kernel_cache import quickly_loaded
+from vidinpaint.numerics.kernel_cache import with_own_loading
 from vidinpaint.numerics.threads import shared_out
 
 RANGES = 4
@@ -31,24 +31,26 @@ _VIEWS = {"_nrt": False}
 same counters."""
 
 
-def _decorator(**options: Any) -> Callable[[Callable[..., Any]], Any]:
-    return lambda function: quickly_loaded(numba.njit(function, **_OPTIONS | _VIEWS | options))
+def _decorator(allocates: bool = False, **options: Any) -> Callable[[Callable[..., Any]], Any]:
+    options |= _OPTIONS if allocates else _OPTIONS | _VIEWS
+    return lambda function: with_own_loading(numba.njit(function, **options), allocates)
 
 
 kernel = _decorator()
 """Decorator of a kernel: compiled at the first call, then kept in Numba's cache; runs without the interpreter."""
 
-inner = numba.njit(**_OPTIONS | _VIEWS | {"no_cpython_wrapper": True, "forceinline": True})
+_INLINED = {"no_cpython_wrapper": True, "forceinline": True}
+inner = _decorator(**_INLINED)
 """Decorator of a function that only kernels call, of which it becomes a part. It must not return arrays."""
 
-_REORDERED = {"fastmath": {"reassoc", "contract"}}
+_REORDERED: dict[str, Any] = {"fastmath": {"reassoc", "contract"}}
 vector_kernel = _decorator(**_REORDERED)
 """As `kernel`, but sums may be reordered, which vector instructions need: processors differ in the rounding."""
 
-vector_inner = numba.njit(**_OPTIONS | _VIEWS | _REORDERED | {"no_cpython_wrapper": True, "forceinline": True})
+vector_inner = _decorator(**_INLINED, **_REORDERED)
 """As `inner`, for a `vector_kernel`."""
 
-allocating_kernel = numba.njit(**_OPTIONS)
+allocating_kernel = _decorator(allocates=True)
 """Decorator of a kernel that allocates or returns arrays, or asks for the sum, minimum ... of one: slower where it
 takes many views."""
 

@@ -1,0 +1,38 @@
+"""A compiled kernel is kept until something that it is made of changes, in whichever file."""
+
+import subprocess
+import sys
+from pathlib import Path
+
+CALLED = """
+from vidinpaint.numerics.kernels import inner
+
+@inner
+def scaled(x):
+    return {} * x
+"""
+CALLER = """
+from called import scaled
+from constants import OFFSET
+from vidinpaint.numerics.kernels import inner, kernel
+
+@kernel
+def outer(x):
+    return between(x)
+
+@inner
+def between(x):
+    return scaled(x) + OFFSET
+
+print(outer(10), "loaded" if outer.stats.cache_hits else "compiled")
+"""
+
+
+def test_a_kernel_is_compiled_again_after_a_change_in_another_file_and_only_then(tmp_path: Path) -> None:
+    def run(factor: int, offset: int) -> str:
+        (tmp_path / "called.py").write_text(CALLED.format(factor))
+        (tmp_path / "constants.py").write_text(f"OFFSET = {offset}")
+        return subprocess.check_output([sys.executable, "-B", tmp_path / "caller.py"], text=True).strip()
+
+    (tmp_path / "caller.py").write_text(CALLER)
+    assert [run(2, 1), run(2, 1), run(3, 1), run(3, 5)] == ["21 compiled", "21 loaded", "31 compiled", "35 compiled"]

@@ -1,5 +1,6 @@
 """A compiled kernel is kept until something that it is made of changes, in whichever file."""
 
+import os
 import subprocess
 import sys
 from pathlib import Path
@@ -26,6 +27,33 @@ def between(x):
 
 print(outer(10), "loaded" if outer.stats.cache_hits else "compiled")
 """
+SHARED = """
+import sys
+from vidinpaint.numerics.kernels import inner, kernel, vector_kernel
+
+@inner
+def left_over(x):
+    return x * x - 0.01
+
+@kernel
+def exact(x):
+    return left_over(x)
+
+@vector_kernel
+def reordered(x):
+    return left_over(x)
+
+print(sorted((name, globals()[name](0.1)) for name in sys.argv[1:]))
+"""
+
+
+def test_results_do_not_depend_on_which_kernel_was_compiled_first(tmp_path: Path) -> None:
+    def run(*order: str) -> bytes:
+        variables = os.environ | {"NUMBA_CACHE_DIR": str(tmp_path / order[0])}
+        return subprocess.check_output([sys.executable, tmp_path / "shared.py", *order], env=variables)
+
+    (tmp_path / "shared.py").write_text(SHARED)
+    assert run("exact", "reordered") == run("reordered", "exact")
 
 
 def test_a_kernel_is_compiled_again_after_a_change_in_another_file_and_only_then(tmp_path: Path) -> None:

@@ -40,8 +40,10 @@ kernel = _decorator()
 """Decorator of a kernel: compiled at the first call, then kept in Numba's cache; runs without the interpreter."""
 
 _INLINED = {"no_cpython_wrapper": True, "forceinline": True}
-inner = _decorator(**_INLINED)
-"""Decorator of a function that only kernels call, of which it becomes a part. It must not return arrays."""
+inner = _decorator(**_INLINED, fastmath=False)
+"""Decorator of a function that only kernels call, of which it becomes a part. It must not return arrays.
+
+Left to itself, Numba would give it the rounding of whichever caller is compiled first, for all of them."""
 
 _REORDERED: dict[str, Any] = {"fastmath": {"reassoc", "contract"}}
 vector_kernel = _decorator(**_REORDERED)

@@ -2,7 +2,7 @@
 
 from vidinpaint.core.graph import Graph
 from vidinpaint.stages.blur import MatchBlur
-from vidinpaint.stages.check import Check
+from vidinpaint.stages.check import CheckBackground
 from vidinpaint.stages.composite import Composite
 from vidinpaint.stages.crop import CropFrames
 from vidinpaint.stages.decode import Decode
@@ -14,6 +14,7 @@ from vidinpaint.stages.flicker import ReduceFlicker
 from vidinpaint.stages.flow import EstimateFlowInLayers
 from vidinpaint.stages.inpaint import Inpaint
 from vidinpaint.stages.join import JoinWindows, KeepBeginning
+from vidinpaint.stages.layers import CropLayers, DrawLayers, FindLayers
 from vidinpaint.stages.mask import OpenMasks, ReadMask
 from vidinpaint.stages.mask_fit import FitMasks, MeasureFit
 from vidinpaint.stages.original import KeepOriginal
@@ -50,7 +51,9 @@ graph = Graph(
     object_mask=ReadMask(),
     shadows=FindShadows(),
     mask=IncludeShadows(),
-    covered=CropOverlays(),
+    layers=FindLayers(),
+    overlaid=CropOverlays(),
+    covered=CropLayers(),
     crop_mask=CropMaskAndOverlays(),
     frames=CropFrames(),
     overall_exposure=MatchExposureOnce(),
@@ -69,10 +72,11 @@ graph = Graph(
     inpainted=MatchBlur(),
     with_grain=Finish(),
     finished=LiftShadow(),
-    checked=Check(),
+    checked=CheckBackground(),
     beginning=KeepBeginning(),
     composited=Composite(),
     joined=JoinWindows(),
+    with_layers=DrawLayers(),
     result=RestoreOverlays(),
     segment=Encode(),
 )

@@ -42,8 +42,16 @@ class Check(Settings):
     def __call__(
         self, reader: Reader, clip: Clip, mask: np.ndarray, crop: Box, finished: Canvas, window: Window
     ) -> CropCheck:
+        return self._check(reader, clip, mask, crop, finished, window)
+
+    def _check(
+        self, reader: Reader, clip: Clip, mask: np.ndarray, crop: Box, finished: Canvas, window: Window,
+        covered: np.ndarray | None = None,
+    ) -> CropCheck:  # fmt: skip
         owned, whole_mask = clip.cut(window.start, window.stop), mask[window.owned][:, *crop.slices]
-        crop_mask = block_any(whole_mask, window.block)
+        crop_mask = replaced = block_any(whole_mask, window.block)
+        if covered is not None and covered.any():
+            replaced = crop_mask | block_any(covered[window.owned], window.block)
 
         def part(start: int) -> list[FrameCheck]:
             frames, first = slice(start, start + PART + 1), window.start + start  # the last is compared with one more
@@ -51,12 +59,33 @@ class Check(Settings):
             if not box:
                 return []
             region = (frames, *box.slices)
-            canvas, shown = Canvas(finished.pixels[region], finished.source[region]), owned.cut(first, first + PART + 1)
-            checks = _checks(shown, box.in_pixels(window.block, crop), window.block, crop_mask[region], canvas)
+            canvas = Canvas(finished.pixels[region], finished.source[region] * crop_mask[region])
+            shown = owned.cut(first, first + PART + 1)
+            checks = _checks(shown, box.in_pixels(window.block, crop), window.block, replaced[region], canvas)
             return [check for check in checks if check.index < first + PART]
 
         checks = tuple(chain(*in_threads(part, range(0, len(owned), PART))))
         return judge(checks, self.tolerance, _place(whole_mask, crop, clip, reader.info.turn))
+
+
+@dataclass(frozen=True)
+class CheckBackground(Check):
+    """Compares the inpainted pixels of a crop with those around the mask, without the layers and overlays.
+
+    These are drawn later. Until then they end at the mask, which would count as a seam.
+    """
+
+    def __call__(  # type: ignore[override]
+        self,
+        reader: Reader,
+        clip: Clip,
+        mask: np.ndarray,
+        covered: np.ndarray,
+        crop: Box,
+        finished: Canvas,
+        window: Window,
+    ) -> CropCheck:
+        return self._check(reader, clip, mask, crop, finished, window, covered)
 
 
 def _checks(clip: Clip, box: Box, block: int, masks: np.ndarray, finished: Canvas) -> list[FrameCheck]:
@@ -64,11 +93,11 @@ def _checks(clip: Clip, box: Box, block: int, masks: np.ndarray, finished: Canva
     luma = luma_in_blocks(clip, box, block)
     for visible, mask, pixels in zip(luma, masks, finished.pixels):
         np.copyto(visible, luma_of(pixels, clip.colour), where=mask)
-    checks = list(measure(luma, finished.source * masks, clip.first, _motion))
+    checks = list(measure(luma, finished.source, clip.first, _motion))
     if checks:  # one frame tells enough of this
         t = checks[0].index - clip.first
         before = rgb_in_blocks(clip.frame(t), box, block)[0]
-        checks[0] = replace(checks[0], changed=changed(before, finished.pixels[t], masks[t]))
+        checks[0] = replace(checks[0], changed=changed(before, finished.pixels[t], finished.source[t] > 0))
     return checks
 
 

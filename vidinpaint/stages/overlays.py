@@ -105,10 +105,10 @@ class RestoreOverlays:
     name: ClassVar[str] = "restore_overlays"
     phase: ClassVar[Phase] = "merge"
 
-    def __call__(self, clip: Clip, mask: np.ndarray, overlays: Overlays, window: Window, joined: Clip) -> Clip:
+    def __call__(self, clip: Clip, mask: np.ndarray, overlays: Overlays, window: Window, with_layers: Clip) -> Clip:
         for overlay in overlays.between(window.start, window.stop) if window.crops else ():
-            _restore(overlay, clip, mask, joined)
-        return joined
+            _restore(overlay, clip, mask, with_layers)
+        return with_layers
 
 
 def _restore(overlay: Overlay, clip: Clip, mask: np.ndarray, result: Clip) -> None:

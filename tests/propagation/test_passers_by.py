@@ -108,7 +108,9 @@ def test_no_part_stays_of_a_thing_that_rests_in_most_frames_and_is_then_lifted()
 
 def test_no_bit_of_her_stays_behind() -> None:
     frames, _ = scene(speed=6)
-    assert red(inpainted(frames, settings=["flow.layers=false", "flow.correction=false"]))[21:].sum() > 200
+    one_flow = ["layers.on=false", "flow.layers=false", "flow.correction=false"]
+    assert red(inpainted(frames, settings=one_flow))[21:].sum() > 200
+    assert not red(inpainted(frames, settings=["layers.on=false"]))[21:].any()
     assert not red(inpainted(frames))[21:].any()
 
 

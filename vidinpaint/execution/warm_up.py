@@ -8,6 +8,7 @@ from vidinpaint.core.progress import Progress, SilentProgress
 from vidinpaint.execution.jobs.job import Job, mask_texts
 from vidinpaint.execution.options import resolved_settings
 from vidinpaint.execution.run_job import run_job
+from vidinpaint.propagation.layers.template import Template
 from vidinpaint.video.pixels.chroma import upsample
 from vidinpaint.video.pixels.clean_chroma import clean_chroma
 
@@ -34,6 +35,7 @@ def warm_up(progress: Progress | None = None) -> float:
         _compile("object_removal", [], moving, _masks(0, len(moving)), progress)
         _compile("object_removal", [], _with_object(moving), _masks(0, len(moving)), progress)
         _chroma(moving[0, ..., 0])
+        _following(moving[0])
     return sum(seconds)
 
 
@@ -50,6 +52,11 @@ def _chroma(plane: np.ndarray) -> None:
     mask = _masks(0, 1)[0]
     clean_chroma([plane, plane], plane.astype(np.float32), mask, mask, mask, 255)
     upsample(plane.astype(np.float32), 0, centred=True)
+
+
+def _following(frame: np.ndarray) -> None:
+    """What runs only where something passes behind a mask."""
+    Template(np.zeros((1, 2)), frame[0, :1]).find(frame, np.ones(frame.shape[:2], bool), np.eye(3), 1, 0)
 
 
 def _clip(speed: int) -> np.ndarray:

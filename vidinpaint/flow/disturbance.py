@@ -22,9 +22,10 @@ AROUND, DEPTHS, LASTING = 32, 1.5, 3
 With 20 pixels and 1 frame, 17 cases lost half a decibel."""
 NEAR = 40  # pixels from all masks; what is farther is no source, and no model for synthesis
 LEAST, MOST = 0.25, 0.9  # disturbed share of a mask: in some frame, and in the mean of all
-CLEAR, MAX_CAMERA = 0.6, 1.5
+CLEAR, MAX_CAMERA = 0.5, 1.5
 """Under a mask that outlines nothing: the disturbed share in its calmest frame, and the camera's pixels per frame.
-Beyond these no frame has a background to keep, or the camera soon brings a new one: eight such cases all lost."""
+Beyond these no frame has a background to keep, or the camera soon brings a new one. With a calmest share of .1,
+passers-by stayed as ghosts in busy streets."""
 RING, LATER, CHANGED = (3, 16), 4, 10 / 255  # pixels from a mask, and by how much they change within so many frames
 MAX_RESTLESS = 0.08
 """Share of the undisturbed ring that changes. Beyond it the mask lies on something that moves all the time, and there

@@ -110,9 +110,14 @@ class MaskedDis(FlowMethod, Learned):
 
         in_threads(both_ways, np.flatnonzero(wanted).tolist())
 
-    def _between(self, first: list[_Level], second: list[_Level]) -> list[np.ndarray]:
+    def forward_only(self, pair: np.ndarray, masks: np.ndarray) -> np.ndarray:
+        """Flow float32 (h, w, 2) of the finest level from one frame to another, as `estimate_around` takes them."""
+        first, second = ([*_levels(*each, self.finest)][::-1] for each in zip(pair, masks))
+        return self._between(first, second, ways=1)[0]
+
+    def _between(self, first: list[_Level], second: list[_Level], ways: int = 2) -> list[np.ndarray]:
         """Flow forward and backward, of the size of the finest level."""
-        flows = [np.zeros((1, 1, 2), np.float32)] * 2
+        flows = [np.zeros((1, 1, 2), np.float32)] * ways
         for levels in zip(first, second):
             flows = _improved(
                 levels, [resized_flow(flow, levels[0].grey.shape) for flow in flows], self.stride, self.rounds

@@ -72,7 +72,7 @@ class Check(Settings):
 class CheckBackground(Check):
     """Compares the inpainted pixels of a crop with those around the mask, without the layers and overlays.
 
-    These are drawn later. Until then they end at the mask, which would count as a seam.
+    These are drawn later. Until then they end at the mask, which would count as a seam, and its inside as frozen.
     """
 
     def __call__(  # type: ignore[override]

@@ -12,12 +12,13 @@ from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box, Window
 from vidinpaint.numerics.affine import from_blocks, translation
+from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.morphology import bounding_box, changed
 from vidinpaint.numerics.resampling import block_any
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.overlays.of_clip import Overlays
 from vidinpaint.planning.timeline import Timeline
-from vidinpaint.propagation.layers.find import find_layers
+from vidinpaint.propagation.layers.find import EVERY, find_layers
 from vidinpaint.propagation.layers.layer import Layer
 from vidinpaint.propagation.layers.scene import LINES, Scene
 from vidinpaint.propagation.thin_parts import are_strokes
@@ -27,6 +28,7 @@ from vidinpaint.video.pixels.blocks import rgb_in_blocks
 from vidinpaint.video.pixels.colour import composite_into_planes, rgb_from_planes
 
 MIN_SIDE = 32  # pixels of a picture in which anything could be followed
+MIN_HEIGHT, COLUMNS = 0.15, 8  # of a mask, relative to the shorter side; pixels between the columns that are counted
 MARGIN = 4  # pixels around what is drawn that share their chroma with it
 
 
@@ -44,11 +46,7 @@ class FindLayers(Settings):
         self, clip: Clip, mask: np.ndarray, timeline: Timeline, overlays: Overlays, shadows: Shadows, window: Window
     ) -> list[Layer]:
         picture = timeline.picture or Box(0, 0, clip.width, clip.height)
-        if (
-            not (self.on and window.crops)
-            or min(picture.width, picture.height) < MIN_SIDE
-            or are_strokes(mask, clip.height)
-        ):
+        if not (self.on and window.crops and _may_hide_things(mask[::EVERY, *picture.slices])):
             return []
         block = max(1, round(min(picture.width, picture.height) / LINES))
         masks = unseen = _small(mask[:, *picture.slices], block)
@@ -57,6 +55,13 @@ class FindLayers(Settings):
         scene = Scene(lambda t: rgb_in_blocks(clip.frame(t), picture, block, masks[t : t + 1])[0], masks, unseen)
         to_frame = translation(picture.x, picture.y) @ from_blocks(block)
         return [replace(layer, poses=to_frame @ layer.poses) for layer in find_layers(scene)]
+
+
+def _may_hide_things(masks: np.ndarray) -> bool:
+    """Of masks bool (T, H, W). Logos and subtitles are too low, and so do not pay for the search."""
+    side = min(masks.shape[1:])
+    is_high = masks[:, :, ::COLUMNS].sum(1).max() >= MIN_HEIGHT * side
+    return bool(side >= MIN_SIDE and is_high and not are_strokes(masks, side))
 
 
 def _small(masks: np.ndarray, block: int) -> np.ndarray:
@@ -98,7 +103,8 @@ def _draw(layer: Layer, clip: Clip, mask: np.ndarray, result: Clip, t: int) -> N
     """Change the planes of the result; t and mask bool (T, H, W) belong to the clip, which may have more frames."""
 
     def read(t: int, box: Box) -> np.ndarray:
-        return np.asarray(rgb_from_planes(clip.frame(t), box, mask[t : t + 1, *box.slices])[0])
+        masked = mask[t, *box.slices]  # interpolation reaches into it
+        return push_pull(rgb_from_planes(clip.frame(t), box, masked[None])[0], ~masked)
 
     whole, frame = Box(0, 0, clip.width, clip.height), result.frame(clip.first + t - result.first)
     wanted = mask[t] & layer.region(t, whole)

@@ -21,7 +21,8 @@ from vidinpaint.propagation.things_behind import show_things_behind
 class ShowThingsBehind:
     """Completes those of whom the object hides a part, such as somebody who walks behind it, along their own motion.
 
-    Behind a mask that moves, each as a whole; at one that stays, pixel by pixel along the flow.
+    Behind a mask that moves, each as a whole; at one that stays, pixel by pixel along the flow. Those whom
+    `FindLayers` has followed are gone from the frames by now.
     """
 
     name: ClassVar[str] = "things_behind"

@@ -25,7 +25,7 @@ from vidinpaint.propagation.layers.sightings import sightings
 from vidinpaint.propagation.layers.silhouettes import silhouettes_of
 
 EVERY = 5  # frames between those in which things are looked for
-MOST_WASTED = 3.0  # matches that lead to no layer, per frame of the scene: restless scenes have no end of sightings
+MOST_WASTED = 2.0  # matches that lead to no layer, per frame of the scene: restless scenes have no end of sightings
 SAME = 0.4  # share of the points of a thing that lie on another
 
 

@@ -10,7 +10,7 @@ from vidinpaint.propagation.layers.scene import Scene
 from vidinpaint.propagation.layers.sightings import AHEAD, Sighting
 from vidinpaint.propagation.layers.template import Match, Template
 
-RADIUS, PER_SPEED, PER_FRAME, MAX_RADIUS = 4, 0.35, 1.5, 24  # of the search, in pixels; it grows while a thing is lost
+RADIUS, PER_SPEED, PER_FRAME, MAX_RADIUS = 4, 0.35, 1.5, 18  # of the search, in pixels; it grows while a thing is lost
 MIN_SEEN, MAX_ERROR = 0.1, 0.66  # of a match
 MIN_SEEN_AGAIN, MAX_ERROR_AGAIN = 0.35, 0.76  # of the first after a gap: the thing has changed, and may be another
 IN_SIGHT, MOST_MISSES = 0.6, 4  # visible share at which it should be found, and how often it may not be

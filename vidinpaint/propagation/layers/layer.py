@@ -14,7 +14,7 @@ from vidinpaint.numerics.affine import mapped, seen_through, translation, values
 
 SOFT = 0.9  # pixels of a layer over which its edge is blurred
 OVERLAP = 4  # pixels over which one source gives way to the next
-NEAR = 2  # power of the distance in time by which the frames before and after are weighted
+NEAR = 3  # power of the distance in time by which the frames before and after are weighted
 ENOUGH = 0.02  # share of a pixel that needs no further source
 
 

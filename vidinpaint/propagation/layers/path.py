@@ -25,8 +25,12 @@ class Path(NamedTuple):
     @property
     def speed(self) -> float:
         """Pixels per frame by which it gets on over the ground."""
-        places = self.poses[:, :2, 2] - _carried(self.poses, self.ground)
-        return float(np.hypot(*np.ptp(places, 0)) / len(places))
+        return _speed(self.poses[:, :2, 2] - _carried(self.poses, self.ground))
+
+    @property
+    def ground_speed(self) -> float:
+        """Pixels per frame by which the ground under it gets on in the picture."""
+        return _speed(_carried(self.poses, self.ground))
 
 
 def with_coasting(track: Track, scene: Scene) -> range:
@@ -49,6 +53,10 @@ def path_of(track: Track, scene: Scene) -> Path:
     frames = with_coasting(track, scene)
     ground = scene.ground(frames)
     return Path(frames, _smoothed(track, frames, _carried(_smoothed(track, frames), ground)), ground)
+
+
+def _speed(places: np.ndarray) -> float:
+    return float(np.hypot(*np.ptp(places, 0)) / len(places))
 
 
 def _carried(poses: np.ndarray, ground: np.ndarray) -> np.ndarray:

@@ -22,7 +22,7 @@ MIN_HIDDEN_POINTS = 0.5  # share in some frame; flow completes a thing better of
 MAX_LINGERING = 0.7  # mean hidden share over the largest: what stays behind a mask has no recent sources
 CLEAR, CLEAR_FRAMES = 0.1, 4  # hidden share in so many frames where a track ends, or the thing would vanish at once
 MASK_SPEED, MAX_SUDDEN = 16, 0.3  # pixels per frame, and the share of a thing that a mask may cover beyond these
-MIN_TRAVEL = 1.0  # pixels per frame over the ground
+MIN_TRAVEL, MIN_SHARE = 1.0, 0.5  # pixels per frame over the ground, and share of the ground's own speed
 MIN_FILLED = 0.19  # share of the outline that differs from the ground
 AROUND = 3  # pixels of a thing in which no mask may travel with it, as one on a number plate would
 
@@ -57,7 +57,8 @@ def passes_behind(track: Track, scene: Scene) -> bool:
 
 
 def travels(path: Path) -> bool:
-    return path.speed >= MIN_TRAVEL
+    """Whether it soon uncovers the ground; and in a pan, what is slower may just be nearer than the ground."""
+    return path.speed >= max(MIN_TRAVEL, MIN_SHARE * path.ground_speed)
 
 
 def is_whole(silhouettes: Silhouettes, outline: Outline, path: Path, scene: Scene) -> bool:

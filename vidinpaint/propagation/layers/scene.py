@@ -52,7 +52,7 @@ class Scene:
         if t not in self._motions:
             pair = np.stack([block_means(self.frame(each), STEP) for each in (t, t + 1)]) / np.float32(255)
             unseen = block_any(~self.visible[t : t + 2], STEP)
-            flow = FLOW.estimate_around(pair, unseen, np.ones(1, bool))[0][0]
+            flow = FLOW.forward_only(pair, unseen)
             self._motions[t] = flow, TO_PIXELS @ _most_common(flow, ~unseen[0]) @ TO_SAMPLES
         return self._motions[t]
 

@@ -14,8 +14,8 @@ from vidinpaint.propagation.layers.scene import STEP, TO_PIXELS, TO_SAMPLES, Sce
 
 MIN_SPEED, MIN_SHARE = 0.7, 0.15  # pixels per frame over the ground, and share of the ground's own speed
 CHANGED, APART = 18, 3  # levels of 255 by which a pixel differs from the ground, so many frames away
-MIN_POINTS, MAX_POINTS = 70, 400
-AHEAD, MIN_EXPECTED = 20, 0.4  # frames before and after, and the share of a thing that would be hidden in one of them
+MIN_POINTS, MAX_POINTS = 70, 300
+AHEAD, MIN_EXPECTED = 20, 0.5  # frames before and after, and the share of a thing that would be hidden in one of them
 GRAIN = np.ones((3, 3), np.uint8)  # samples; what is smaller is an error of the flow
 
 

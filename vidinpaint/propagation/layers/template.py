@@ -17,7 +17,7 @@ FAR_ERROR = 0.04  # added at the edge of the search
 OUTLIER = 0.3  # error at which a point has a quarter of its weight in the fit
 AGEING = 0.02  # added to it for each frame in which the thing was not found, or it would rather stay hidden
 ROUNDS = 3
-STIFFNESS = np.tile([15.0, 15.0, 0.3], 2)  # squared levels that a change of the pose by one pixel costs
+DEFORMED, SHIFTED = 6000.0, 0.3  # squared levels that it costs to double the size, and to move by a pixel
 LEARNING, FORGETTING = 0.25, 0.3  # share by which colours and errors follow each frame
 ASIDE = 10  # pixels by which a thing is shifted to see how well it would match by chance
 MIN_VISIBLE = 25  # points
@@ -42,7 +42,6 @@ class Template:
     def __init__(self, points: np.ndarray, colours: np.ndarray) -> None:
         self._points, self._colours = points, colours.astype(np.float64)
         self._errors, self._ages = np.full(len(points), FIRST_ERROR), np.ones(len(points))
-        self._units = np.array([radius := np.sqrt(np.square(points).sum(1).mean()), radius, 1])
 
     def find(self, frame: np.ndarray, visible: np.ndarray, guess: np.ndarray, radius: int, gap: int) -> Match:
         """The best match within so many pixels of a pose, after a gap of so many frames without one."""
@@ -79,16 +78,17 @@ class Template:
 
     def _fitted(self, frame: np.ndarray, visible: np.ndarray, start: np.ndarray, weights: np.ndarray) -> np.ndarray:
         pose, change = start.copy(), np.zeros(6)
-        basis = np.column_stack([self._points, np.ones(len(weights))]) / self._units
+        basis = np.column_stack([self._points, np.ones(len(weights))])
+        stiffness = np.tile([DEFORMED, DEFORMED, SHIFTED], 2)
         for _ in range(ROUNDS):
             places = mapped(pose, self._points)
             difference, around = values_at(frame, places) - self._colours, values_at(frame, places + CROSS) / 2
             slopes = np.einsum("anc,nb->abnc", around[:2] - around[2:], basis).reshape(6, -1)
             trust = weights * values_at(visible, places) / (1 + (_errors(difference) / OUTLIER) ** 2) ** 2
             weighted = slopes * trust.repeat(3)
-            gradient = weighted @ difference.ravel() + STIFFNESS * change
-            change -= np.linalg.solve(weighted @ slopes.T + np.diag(STIFFNESS), gradient)
-            pose[:2] = start[:2] + change.reshape(2, 3) / self._units
+            gradient = weighted @ difference.ravel() + stiffness * change
+            change -= np.linalg.solve(weighted @ slopes.T + np.diag(stiffness), gradient)
+            pose[:2] = start[:2] + change.reshape(2, 3)
         return pose
 
 

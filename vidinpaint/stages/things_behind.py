@@ -6,7 +6,7 @@ from typing import ClassVar
 
 import numpy as np
 
-from vidinpaint.core.canvas import Canvas, Source
+from vidinpaint.core.canvas import Canvas
 from vidinpaint.core.clip import ReadPixels
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.graph import Phase
@@ -14,15 +14,14 @@ from vidinpaint.core.window import Window
 from vidinpaint.inpainters.interface import inpaint_array
 from vidinpaint.inpainters.pde.coherence import Coherence
 from vidinpaint.propagation.passers_by import show_passers_by
-from vidinpaint.propagation.things_behind import show_things_behind
 
 
 @dataclass(frozen=True)
 class ShowThingsBehind:
     """Completes those of whom the object hides a part, such as somebody who walks behind it, along their own motion.
 
-    Behind a mask that moves, each as a whole; at one that stays, pixel by pixel along the flow. Those whom
-    `FindLayers` has followed are gone from the frames by now.
+    That is needed where the background of a mask that stays was completed without them. Those whom `FindLayers` has
+    followed are gone from the frames by now.
     """
 
     name: ClassVar[str] = "things_behind"
@@ -38,7 +37,4 @@ class ShowThingsBehind:
         if flow.with_passing:
             along_lines = partial(inpaint_array, Coherence())
             show_passers_by(original, crop_mask, passing, flow, seamless.pixels, window.owned, along_lines)
-            return Canvas(seamless.pixels, seamless.source, doubted=passing[window.owned], luma=seamless.luma)
-        shown = show_things_behind(original, crop_mask, flow, seamless.pixels, window.owned)
-        source = seamless.source_with(Source.PROPAGATED, shown)
-        return Canvas(seamless.pixels, source, doubted=shown | passing[window.owned], luma=seamless.luma)
+        return Canvas(seamless.pixels, seamless.source, doubted=passing[window.owned], luma=seamless.luma)

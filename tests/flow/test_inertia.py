@@ -8,9 +8,11 @@ import pytest
 from tests.scenes import box_masks, pan
 from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.flow.inertia import _Estimate, _moved, add_inertia
+from vidinpaint.flow.planar import planar_fields
 from vidinpaint.masks.fit import MaskFit
 from vidinpaint.numerics.channels import lengths
 from vidinpaint.numerics.laplace import smooth_interpolation
+from vidinpaint.numerics.resampling import warped
 from vidinpaint.stages.flow import EstimateFlow
 
 T, H, W, SIDE, SPEED = 17, 98, 203, 24, 4
@@ -70,6 +72,16 @@ def test_what_is_hidden_turns_with_a_camera_that_rolls_to_and_fro() -> None:
     forward, masks = truth.copy(), box_masks(T, H, W, (150, 36, SIDE, SIDE))
     add_inertia(forward, -truth, masks, np.zeros(T - 1, bool))
     assert lengths(forward - truth)[masks[:-1]].mean() < 0.027  # 0.033 with one acceleration for the frame
+
+
+def test_deep_in_a_mask_the_perspective_of_an_even_pan_stays() -> None:
+    truth = planar_fields(np.tile([6.0, 0, 0, 0, 0, 0, 12, 0], (T - 1, 1)), 240, 400)
+    backward = -truth
+    for _ in range(4):
+        backward[:] = -warped(truth[0], backward[0])
+    forward, masks = truth.copy(), box_masks(T, 240, 400, (60, 30, 280, 180))
+    add_inertia(forward, backward, masks, np.zeros(T - 1, bool))
+    assert lengths(forward - truth)[masks[:-1]].mean() < 0.025  # 0.052 with one acceleration for the frame
 
 
 def test_a_fast_thing_that_covers_the_mask_is_not_slowed_by_the_ground_before_it() -> None:

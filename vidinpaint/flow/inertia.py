@@ -14,6 +14,7 @@ from typing import NamedTuple
 import cv2
 import numpy as np
 
+from vidinpaint.flow.planar import planar_part
 from vidinpaint.numerics.channels import lengths
 from vidinpaint.numerics.kernels import kernel
 from vidinpaint.numerics.local_mean import local_mean
@@ -71,7 +72,7 @@ class _Acceleration(NamedTuple):
         """From the flow out of one frame, in both directions."""
         measured = forward.estimate.velocity + backward.estimate.velocity
         known = np.maximum(forward.depth, backward.depth) < 0.5
-        camera = np.median(measured[known], 0) if known.any() else np.zeros(2, np.float32)
+        camera = planar_part(measured, known)  # an even pan, too, slows things down towards the middle of the picture
         own = measured - camera
         mean = camera + local_mean(own / (1 + (lengths(own) / SHARED) ** 2)[..., None], known, AROUND)
         return cls(mean, MIN_VARIANCE + LASTING * _typical(lengths(measured - mean), known) ** 2)
@@ -154,9 +155,9 @@ def _correct(flow: np.ndarray, guess: _Guess, *others: _Estimate) -> None:
     add_in_blocks(flow, change)
 
 
-def add_in_blocks(flow: np.ndarray, change: np.ndarray) -> None:
-    """Add the change of each block, float32 (h, w, 2), to a field (H, W, 2); bilinear."""
-    flow += cv2.resize(change, None, fx=BLOCK, fy=BLOCK)[: flow.shape[0], : flow.shape[1]]
+def add_in_blocks(flow: np.ndarray, change: np.ndarray, side: int = BLOCK) -> None:
+    """Add the change of each block of side x side pixels, float32 (h, w, 2), to a field (H, W, 2); bilinear."""
+    flow += cv2.resize(change, None, fx=side, fy=side)[: flow.shape[0], : flow.shape[1]]
 
 
 @kernel

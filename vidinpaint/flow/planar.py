@@ -44,6 +44,11 @@ def fitted_plane(flow: np.ndarray, known: np.ndarray) -> np.ndarray:
     return np.asarray(plane[0])
 
 
+def planar_part(field: np.ndarray, known: np.ndarray) -> np.ndarray:
+    """float32 (H, W, 2): the motion of the plane that fits one field; see `fit_planar`."""
+    return np.asarray(planar_fields(fitted_plane(field, known)[None], *known.shape)[0])
+
+
 def planar_fields(planes: np.ndarray, H: int, W: int) -> np.ndarray:
     """float32 (P, H, W, 2): the motion of planes float64 (P, 8) in every pixel."""
     fields = np.empty((len(planes), H, W, 2), np.float32)

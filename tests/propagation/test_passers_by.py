@@ -19,6 +19,7 @@ from vidinpaint.numerics.morphology import dilate
 from vidinpaint.propagation.passers_by import show_passers_by
 
 T, H, W = 44, 120, 200
+WIDE = box_masks(T, H, W, (65, 50, 100, 30))  # hides the same ground for long, also if the camera moves
 MASKS = box_masks(T, H, W, (90, 34, 30, 56))
 
 
@@ -92,7 +93,12 @@ def test_there_is_no_region_if_the_ground_moves_off_its_plane() -> None:
 def test_beside_an_object_what_moves_almost_with_the_ground_does_not_pass(over_the_ground: float, passes: bool) -> None:
     frames, walker = scene(camera=1)
     flow = plane(1) + flow_of(walker, over_the_ground)
-    assert (disturbed_region(frames, MASKS, plane(1), flow, outlined=True) is not None) == passes
+    assert (disturbed_region(frames, WIDE, plane(1), flow, outlined=True) is not None) == passes
+
+
+def test_an_object_that_goes_on_over_the_ground_has_no_region() -> None:
+    frames, walker = scene(camera=1)
+    assert disturbed_region(frames, MASKS, plane(1), plane(1) + flow_of(walker), outlined=True) is None
 
 
 def test_no_part_stays_of_a_thing_that_rests_in_most_frames_and_is_then_lifted() -> None:
@@ -141,6 +147,6 @@ def test_the_ground_does_not_shine_through_a_part_of_her_that_no_frame_shows() -
 def test_only_behind_an_object_is_there_a_region_if(why: str) -> None:
     camera, count = (2, T) if why == "the camera moves on" else (0, 16)
     frames, walker = (each[:count] for each in scene(camera=camera))
-    masks, ground = box_masks(count, H, W, (70, 50, 90, 30)), plane(camera)[: count - 1]
+    masks, ground = WIDE[:count], plane(camera)[: count - 1]
     assert disturbed_region(frames, masks, ground, ground + flow_of(walker), outlined=True) is not None
     assert disturbed_region(frames, masks, ground, ground + flow_of(walker)) is None

@@ -15,6 +15,7 @@ from vidinpaint.numerics.morphology import areas, dilate, distance_outside
 from vidinpaint.numerics.threads import in_threads
 
 STAY, MIN_STAYING = 12, 0.4  # frames, and the share of a mask that still hides the same ground after them
+MIN_STANDING = 0.75  # the same of an object; behind one that goes on, one flow was better in five of six cases
 TOUCHING, RECENT = 6, 3  # pixels from the masks of so many frames before and after, where a thing counts
 MIN_AREA = 150  # pixels of a thing
 AROUND, DEPTHS, LASTING = 32, 1.5, 3
@@ -53,7 +54,8 @@ def disturbed_region(
     outlined  whether the masks outline an object, whose shadow and soft edge may move, too. Default: False
     """
     places = ground_places(plane)
-    if not _stay(masks, places) or not (outlined or np.median(lengths(camera_motion(plane))) <= MAX_CAMERA):
+    stays = _staying_share(masks, places) >= (MIN_STANDING if outlined else MIN_STAYING)
+    if not stays or not (outlined or np.median(lengths(camera_motion(plane))) <= MAX_CAMERA):
         return None
     things = transients(frames, masks, places)
     around = np.stack(in_threads(lambda t: _around(things[t], _any_near(masks, t, RECENT)), range(len(masks))))
@@ -71,15 +73,15 @@ def disturbed_shares(region: np.ndarray, masks: np.ndarray) -> np.ndarray:
     return np.asarray(areas(region & masks) / np.maximum(areas(masks), 1))
 
 
-def _stay(masks: np.ndarray, places: np.ndarray) -> bool:
-    """Whether most masks hide much of the same ground `STAY` frames later."""
+def _staying_share(masks: np.ndarray, places: np.ndarray) -> float:
+    """How much of the same ground the masks hide `STAY` frames later, in the median."""
 
     def staying(t: int) -> float:
         later = aligned(masks[t + STAY].astype(np.float32), places[t], places[t + STAY])
         return float(later[masks[t]].mean())
 
     shares = [staying(t) for t in range(0, len(masks) - STAY, STAY // 3) if masks[t].any()]
-    return bool(shares and np.median(shares) >= MIN_STAYING)
+    return float(np.median(shares)) if shares else 0
 
 
 def _is_calm(frames: np.ndarray, masks: np.ndarray, region: np.ndarray, places: np.ndarray) -> bool:

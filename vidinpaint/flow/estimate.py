@@ -10,6 +10,7 @@ import numpy as np
 
 from vidinpaint.core.flow_pair import CAMERA_RESTS, FirstFlow, FlowPair, camera_motion
 from vidinpaint.flow.camera_compensation import compensate_camera
+from vidinpaint.flow.clinging import anything_clings
 from vidinpaint.flow.completion import background_planes, complete
 from vidinpaint.flow.consistency import forward_backward_error
 from vidinpaint.flow.correction import correct_flow
@@ -67,7 +68,8 @@ def first_flow(
 
     frames float32 (T, H, W, 3) in [0, 1], masks bool (T, H, W). Pixels under the masks are never read.
     guess    gives a further hypothesis of the motion under the masks. Default: none
-    follows  whether the masks may follow an object: only then is the background's motion alone tried. Default: True
+    follows  whether the masks may follow an object: only then is the background's motion alone tried, and with a
+             method that leaves out the masks only if `anything_clings` to them. Default: True
     outlined whether they are known to outline one, so that slow motion beside them is another's. Default: True
     layers   whether what passes a mask that stays gets a flow of its own, see `disturbed_region`. Default: False
     """
@@ -77,7 +79,7 @@ def first_flow(
         return _without_choice(_flow_pair(forward, backward, still))
     alone, reaching = None, np.inf
     background = plane_flows(around, masks) if follows or layers else []
-    if follows:
+    if follows and (not method.completes or anything_clings(forward, background[0], masks, still)):
         measured = masks[:-1] & ~still[:, None, None]
         reaching = reaching_out(forward, background[0], measured, outlined)
         if outlined and reaching >= HARDLY_REACHING:  # only then: a plain sky helps to tell how the horizon moves

@@ -44,6 +44,7 @@ STEPS: dict[str, dict[str, Step]] = {
         "flow that leaves out the masks (OpenCV's DIS instead)": Step(("flow.method=dis",)),
         "flow at full size around the masks": Step(("flow.masked_dis.full_size=0",)),
         "the network that corrects flow": Step(("flow.correction=false",)),
+        "correcting drift": Step(("flow.drift=false",)),
         "motion that is carried under the mask": Step(function="vidinpaint.flow.estimate.add_inertia"),
         "cuts in a part of the picture": Step(
             function="vidinpaint.stages.flow.with_local_cuts", instead=lambda flow, *_: flow
@@ -92,10 +93,10 @@ STEPS: dict[str, dict[str, Step]] = {
         ),
         "meeting the surroundings": Step(function="vidinpaint.stages.replaced_surroundings.meet_surroundings"),
         "own motion of what is partly hidden": Step(function="vidinpaint.flow.estimate.keep_partly_hidden"),
-        "things behind the object": Step(
-            function="vidinpaint.stages.things_behind.show_things_behind",
-            instead=lambda *given: np.zeros(given[3].shape[:3], bool),
+        "completed flow where nothing clings to the masks": Step(
+            function="vidinpaint.flow.estimate.anything_clings", instead=lambda *_: True
         ),
+        "layers for what passes behind": Step(("layers.on=false",)),
     },
 }
 """By the kind of mask."""

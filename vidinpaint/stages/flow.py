@@ -24,6 +24,7 @@ from vidinpaint.inpainters.interface import inpaint_array
 from vidinpaint.inpainters.pde.telea import Telea
 from vidinpaint.masks.fit import MaskFit
 from vidinpaint.numerics.morphology import bounding_box
+from vidinpaint.propagation.drift import correct_drift
 from vidinpaint.propagation.motion_choice import follows_background, follows_object
 from vidinpaint.propagation.propagate import propagate
 from vidinpaint.propagation.synthesise import synthesise_remaining
@@ -56,6 +57,7 @@ class EstimateFlow(Settings):
     )  # fmt: skip
     options: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
     correction: bool = setting(True, "Whether a small network corrects the flow of masked_dis, except under strokes.")
+    drift: bool = setting(True, "Whether flow under moving masks is corrected by matching what goes in and comes out.")
     learned: bool = setting(False, "Whether a small bundled network helps to complete flow under the mask.")
     note: str = setting("", "Why this method was selected; for the report.", internal=True)
     name: ClassVar[str] = "flow"
@@ -98,6 +100,8 @@ class EstimateFlow(Settings):
 
         def estimate(frames: np.ndarray, mask: np.ndarray) -> FlowPair:
             flow = self._estimate(method, frames, mask, follows, mask_fit.outlined, strokes)
+            if self.drift and follows and not strokes:
+                correct_drift(frames, mask, flow)
             return with_local_cuts(flow, frames, mask)
 
         if not at_rest.is_from(Source.PROPAGATED).any():

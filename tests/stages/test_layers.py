@@ -9,9 +9,13 @@ import pytest
 import vidinpaint
 from tests.scenes import texture
 from vidinpaint.core.window import Box
+from vidinpaint.numerics.affine import translation
 from vidinpaint.numerics.morphology import dilate
+from vidinpaint.numerics.resampling import warped
 from vidinpaint.propagation.layers.find import find_layers
 from vidinpaint.propagation.layers.layer import Layer
+from vidinpaint.propagation.layers.path import Path as ThingPath
+from vidinpaint.propagation.layers.plausibility import travels
 from vidinpaint.propagation.layers.scene import Scene
 
 T, HEIGHT, WIDTH = 36, 120, 220
@@ -87,6 +91,15 @@ def test_who_is_masked_herself_for_a_while_is_not_brought_back() -> None:
     masks = dilate(walker, 4)
     masks[:14] = masks[24:] = False
     assert not layers_of(frames, masks)
+
+
+@pytest.mark.parametrize(("parallax", "passes"), [(0, True), (3, False)])
+def test_a_slow_thing_does_not_travel_over_ground_that_no_map_fits(parallax: int, passes: bool) -> None:
+    ground, nothing = texture(HEIGHT, WIDTH), np.zeros((4, HEIGHT, WIDTH), bool)
+    y, x = np.indices((HEIGHT, WIDTH), np.float32)
+    scene = Scene(lambda t: warped(ground, t * parallax * np.sin(np.dstack([y, x]) / 15)), nothing, nothing)
+    path = ThingPath(range(4), np.array([translation(2 * t, 0) for t in range(4)]), np.array([np.eye(3)] * 4))
+    assert travels(path, scene) == passes
 
 
 def test_who_never_comes_out_again_gets_no_layer() -> None:

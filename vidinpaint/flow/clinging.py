@@ -32,6 +32,6 @@ def anything_clings(flow: np.ndarray, background: np.ndarray, masks: np.ndarray,
         moves = own_speed(beside, plane, MIN_MOTION, MIN_SHARE) > 0
         return float(np.mean(moves & (lengths(beside - shift) < CLOSER * lengths(plane - shift))))
 
-    has_border = masks.any((1, 2)) & ~masks.all((1, 2))
+    has_border = np.asarray(masks.any((1, 2)) & ~masks.all((1, 2)))
     shares = in_threads(share, np.flatnonzero(has_border[:-1] & has_border[1:] & ~still).tolist())
     return sum(shares) > MIN_CLINGING * len(shares)

@@ -66,7 +66,7 @@ def _layer(track: Track, scene: Scene) -> Layer | None:
     if not (is_sound(track) and passes_behind(track, scene)):
         return None
     path = path_of(track, scene)
-    if not (travels(path) and (outline := outline_of(track, path, scene))):
+    if not (travels(path, scene) and (outline := outline_of(track, path, scene))):
         return None
     silhouettes = silhouettes_of(outline, path, scene)
     if not is_whole(silhouettes, outline, path, scene):

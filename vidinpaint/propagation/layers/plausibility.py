@@ -23,6 +23,7 @@ MAX_LINGERING = 0.7  # mean hidden share over the largest: what stays behind a m
 CLEAR, CLEAR_FRAMES = 0.1, 4  # hidden share in so many frames where a track ends, or the thing would vanish at once
 MASK_SPEED, MAX_SUDDEN = 16, 0.3  # pixels per frame, and the share of a thing that a mask may cover beyond these
 MIN_TRAVEL, MIN_SHARE = 1.0, 0.5  # pixels per frame over the ground, and share of the ground's own speed
+MIN_ERRORS = 3.0  # times `Scene.ground_error`: 7 or more for what passed, .6 for a man who stood below a drone
 MIN_FILLED = 0.19  # share of the outline that differs from the ground
 AROUND = 3  # pixels of a thing in which no mask may travel with it, as one on a number plate would
 
@@ -56,9 +57,10 @@ def passes_behind(track: Track, scene: Scene) -> bool:
     return all(hidden[t] - track.share_in(dilate(scene.masks[u], MASK_SPEED), poses[t]) <= MAX_SUDDEN for t, u in jumps)
 
 
-def travels(path: Path) -> bool:
-    """Whether it soon uncovers the ground; and in a pan, what is slower may just be nearer than the ground."""
-    return path.speed >= max(MIN_TRAVEL, MIN_SHARE * path.ground_speed)
+def travels(path: Path, scene: Scene) -> bool:
+    """Whether it soon uncovers the ground; before a moving camera, what is slower may just be nearer than that."""
+    error = float(np.median([scene.ground_error(t) for t in path.frames[:-1]]))
+    return path.speed >= max(MIN_TRAVEL, MIN_SHARE * path.ground_speed, MIN_ERRORS * error)
 
 
 def is_whole(silhouettes: Silhouettes, outline: Outline, path: Path, scene: Scene) -> bool:

@@ -6,7 +6,8 @@ import cv2
 import numpy as np
 
 from vidinpaint.flow.masked_dis import MaskedDis
-from vidinpaint.numerics.affine import from_blocks
+from vidinpaint.numerics.affine import displacements, from_blocks
+from vidinpaint.numerics.channels import lengths
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.morphology import bounding_box, dilate
 from vidinpaint.numerics.resampling import block_any, block_means
@@ -56,12 +57,22 @@ class Scene:
             self._motions[t] = flow, TO_PIXELS @ _most_common(flow, ~unseen[0]) @ TO_SAMPLES
         return self._motions[t]
 
+    def ground_error(self, t: int) -> float:
+        """Pixels by which the flow to the next frame differs from the ground's map, in the median."""
+        flow, ground = self.motion(t)
+        return STEP * float(np.median(lengths(flow - ground_flow(ground, flow.shape[:2]))))
+
     def ground(self, frames: range) -> np.ndarray:
         """float64 (N, 3, 3): the maps of the ground from the first of some consecutive frames to each."""
         maps = [np.eye(3)]
         for _, step in in_threads(self.motion, frames[:-1]):
             maps.append(step @ maps[-1])
         return np.array(maps)
+
+
+def ground_flow(ground: np.ndarray, shape: tuple[int, ...]) -> np.ndarray:
+    """(h, w, 2), in samples: that of an affine map in pixels; see `Scene.motion`."""
+    return displacements(TO_SAMPLES @ ground @ TO_PIXELS, shape)
 
 
 def _most_common(flow: np.ndarray, known: np.ndarray) -> np.ndarray:

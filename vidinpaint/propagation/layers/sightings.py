@@ -7,10 +7,10 @@ import cv2
 import numpy as np
 
 from vidinpaint.flow.own_motion import own_speed
-from vidinpaint.numerics.affine import displacements, mapped, seen_through, values_at
+from vidinpaint.numerics.affine import mapped, seen_through, values_at
 from vidinpaint.numerics.channels import channel_max, lengths
 from vidinpaint.numerics.resampling import repeated
-from vidinpaint.propagation.layers.scene import STEP, TO_PIXELS, TO_SAMPLES, Scene
+from vidinpaint.propagation.layers.scene import STEP, Scene, ground_flow
 
 MIN_SPEED, MIN_SHARE = 0.7, 0.15  # pixels per frame over the ground, and share of the ground's own speed
 CHANGED, APART = 18, 3  # levels of 255 by which a pixel differs from the ground, so many frames away
@@ -40,7 +40,7 @@ def sightings(scene: Scene, t: int) -> list[Sighting]:
 
 def _moving_things(scene: Scene, t: int) -> Iterator[Sighting]:
     (flow, ground), shape = scene.motion(t), scene.masks.shape[1:]
-    of_ground = displacements(TO_SAMPLES @ ground @ TO_PIXELS, flow.shape[:2])
+    of_ground = ground_flow(ground, flow.shape[:2])
     moving = (own_speed(flow, of_ground, MIN_SPEED / STEP, MIN_SHARE) > 0) & scene.visible[t, ::STEP, ::STEP]
     count, labels = cv2.connectedComponents(cv2.morphologyEx(moving.view(np.uint8), cv2.MORPH_OPEN, GRAIN))
     if count == 1:

@@ -1,12 +1,17 @@
 """The background's plane takes the place of completed flow only where something travels along beside the masks."""
 
+from types import SimpleNamespace
+
 import numpy as np
 import pytest
 
 from tests.scenes import box_masks, pan, texture
-from vidinpaint.flow.clinging import anything_clings
+from vidinpaint.core.canvas import Canvas, Source
+from vidinpaint.flow.clinging import leave_out_clinging, much_clings
 from vidinpaint.flow.estimate import first_flow
 from vidinpaint.flow.masked_dis import MaskedDis
+from vidinpaint.masks.fit import MaskFit
+from vidinpaint.stages.flow import EstimateFlow
 
 T, H, W, CAMERA = 6, 120, 200, 3
 MASKS = box_masks(T, H, W, (60, 30, 80, 50))  # of an object that the camera follows
@@ -29,9 +34,35 @@ def test_only_beside_a_shadow_is_the_plane_used(has_shadow: bool) -> None:
 def test_what_goes_another_way_does_not_cling(speed: float, clings: bool) -> None:
     flow = PLANE.copy()
     flow[*BELOW, 0] = speed
-    assert anything_clings(flow, PLANE, MASKS, NEVER) == clings
+    assert much_clings(flow, PLANE, MASKS, NEVER) == clings
 
 
 @pytest.mark.parametrize("masked", [False, True])
 def test_nothing_clings_to_masks_without_a_border(masked: bool) -> None:
-    assert not anything_clings(0 * PLANE, PLANE, np.full_like(MASKS, masked), NEVER)
+    assert not much_clings(0 * PLANE, PLANE, np.full_like(MASKS, masked), NEVER)
+
+
+@pytest.mark.parametrize(("width", "left_out"), [(8, True), (60, False)])
+def test_only_a_small_part_is_left_out_of_the_flow(width: int, left_out: bool) -> None:
+    flow = PLANE.copy()
+    flow[:, 64:84, 70 : 70 + width] = 0
+    before = flow.copy()
+    leave_out_clinging(flow, PLANE, MASKS[:-1], MASKS[1:])
+    assert np.allclose(flow, PLANE if left_out else before)
+
+
+def test_beside_an_object_a_missed_part_does_not_bend_the_ground_and_sources_are_doubted() -> None:
+    frames, masks = 0.5 + 0.15 * pan(T, H, W, CAMERA), box_masks(T, H, W, (30, 15, 140, 75))
+    frames[:, 90:93, 100:103], masks[::2, 14, 100] = 0, True
+    canvas, size = Canvas(frames, masks * np.uint8(Source.UNFILLED)), SimpleNamespace(width=W, height=H)
+    bent, flow = (EstimateFlow()(size, MaskFit(follows=outlined), canvas) for outlined in (False, True))  # type: ignore[arg-type]
+    assert (bent.background, flow.background) == (False, True)
+    assert np.abs(flow.forward - PLANE)[masks[1:]].max() < np.abs(bent.forward - PLANE)[masks[1:]].max() / 2
+
+
+@pytest.mark.parametrize(("frames", "spoilt"), [(1, False), (6, True)])
+def test_a_shadow_for_a_while_counts_in_a_long_window(frames: int, spoilt: bool) -> None:
+    plane, masks = PLANE[:1].repeat(80, 0), MASKS[:1].repeat(81, 0)
+    flow = plane.copy()
+    flow[40 : 40 + frames][BELOW] = 0
+    assert much_clings(flow, plane, masks, np.zeros(80, bool)) == spoilt

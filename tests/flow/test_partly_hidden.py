@@ -16,7 +16,7 @@ MASK_SPEED = 3  # pixels per frame, to the right
 @pytest.fixture(autouse=True)
 def _something_clings(monkeypatch: pytest.MonkeyPatch) -> None:
     """Only then is the background's motion tried."""
-    monkeypatch.setattr("vidinpaint.flow.estimate.anything_clings", lambda *_: True)
+    monkeypatch.setattr("vidinpaint.flow.estimate.much_clings", lambda *_: True)
 
 
 def texture(seed: int) -> np.ndarray:

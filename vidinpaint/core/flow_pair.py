@@ -54,7 +54,8 @@ class FlowPair:
     static          bool (T - 1,): pairs between which nothing moves (flow zero everywhere)
     step            pixels from one sample to the next, down and across, 1 or a power of 2; H and W above are then those
                     of the frames over `step`, rounded up, while (dx, dy) stay in pixels of the frames
-    background      whether it is the background's motion alone, under the masks and beside them
+    background      whether it is the background's motion alone, under the masks and beside them: what changes along it
+                    there is a remnant of the object
     passing         bool (T, H, W): what passes by beside the masks, and is no background. Default: None, nothing does
     with_passing    where `passing` is a `disturbed_region`: the flow of all that moves in it. Default: None, it is not
     """

@@ -10,7 +10,7 @@ import numpy as np
 
 from vidinpaint.core.flow_pair import CAMERA_RESTS, FirstFlow, FlowPair, camera_motion
 from vidinpaint.flow.camera_compensation import compensate_camera
-from vidinpaint.flow.clinging import anything_clings
+from vidinpaint.flow.clinging import leave_out_clinging, much_clings
 from vidinpaint.flow.completion import background_planes, complete
 from vidinpaint.flow.consistency import forward_backward_error
 from vidinpaint.flow.correction import correct_flow
@@ -69,7 +69,7 @@ def first_flow(
     frames float32 (T, H, W, 3) in [0, 1], masks bool (T, H, W). Pixels under the masks are never read.
     guess    gives a further hypothesis of the motion under the masks. Default: none
     follows  whether the masks may follow an object: only then is the background's motion alone tried, and with a
-             method that leaves out the masks only if `anything_clings` to them. Default: True
+             method that leaves out the masks only if `much_clings` to them. Default: True
     outlined whether they are known to outline one, so that slow motion beside them is another's. Default: True
     layers   whether what passes a mask that stays gets a flow of its own, see `disturbed_region`. Default: False
     """
@@ -79,7 +79,8 @@ def first_flow(
         return _without_choice(_flow_pair(forward, backward, still))
     alone, reaching = None, np.inf
     background = plane_flows(around, masks) if follows or layers else []
-    if follows and (not method.completes or anything_clings(forward, background[0], masks, still)):
+    is_spoilt = follows and (not method.completes or much_clings(forward, background[0], masks, still))
+    if is_spoilt or (follows and outlined):
         measured = masks[:-1] & ~still[:, None, None]
         reaching = reaching_out(forward, background[0], measured, outlined)
         if outlined and reaching >= HARDLY_REACHING:  # only then: a plain sky helps to tell how the horizon moves
@@ -91,9 +92,12 @@ def first_flow(
         region = disturbed_region(frames, masks, background[0], forward, outlined)
         if region is not None:
             return _without_choice(_in_layers(around, background, masks, region, follows))
-    if reaching < MOST_REACHING:
+    if is_spoilt and reaching < MOST_REACHING:
         passing = passing_things(forward, backward, background, masks, still)
         alone = _background_alone(around, background, masks, passing, method.completes)
+    elif follows and outlined and method.completes:
+        leave_out_clinging(forward, background[0], masks[:-1], masks[1:])
+        leave_out_clinging(backward, background[1], masks[1:], masks[:-1])
     del background  # large
     if alone and reaching < HARDLY_REACHING:
         if method.completes and (not outlined or np.median(lengths(alone.camera[0])) < SLOW_CAMERA):
@@ -101,13 +105,21 @@ def first_flow(
         return _without_choice(alone)
     if method.completes and not guess:  # planes and trajectories would only replace what it has measured
         completed = _with_inertia(around, masks, follows)
-    else:
-        ahead, behind = under_mask(forward, backward, masks, np.stack(in_threads(_grey_levels, frames)), guess)
-        ahead[still] = behind[still] = 0
-        if follows and not outlined:  # else it gains nothing, or carries the motion of the object's soft edge
-            add_inertia(ahead, behind, masks, still)
-        completed = _flow_pair(ahead, behind, still)
-    return FirstFlow(completed, alone or completed)
+    else:  # beside an object, inertia gains nothing here, or carries the motion of its soft edge
+        completed = _by_trajectories(around, frames, masks, guess, inertia=follows and not outlined)
+    return FirstFlow(completed, alone or completed, hides_all=reaching < HARDLY_REACHING)
+
+
+def _by_trajectories(
+    around: FlowAround, frames: np.ndarray, masks: np.ndarray, guess: Guess | None, inertia: bool
+) -> FlowPair:
+    """The flow after `under_mask`."""
+    forward, backward, still = around
+    ahead, behind = under_mask(forward, backward, masks, np.stack(in_threads(_grey_levels, frames)), guess)
+    ahead[still] = behind[still] = 0
+    if inertia:
+        add_inertia(ahead, behind, masks, still)
+    return _flow_pair(ahead, behind, still)
 
 
 def _in_layers(

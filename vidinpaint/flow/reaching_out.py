@@ -14,6 +14,7 @@ from vidinpaint.numerics.threads import in_threads
 
 MIN_MOTION, MIN_SHARE = 0.5, 0.1  # pixels, and share of the plane's motion, by which something moves by itself
 SLOW = 0.3  # pixels; the same beside masks that may cover a part of anything, such as of a thing held in a hand
+MEASURED = 12  # pairs of frames at least, evenly spread
 GRAIN = np.ones((3, 3), np.uint8)  # what is smaller is an error of the flow
 
 
@@ -33,7 +34,8 @@ def reaching_out(
         speed = own_speed(flow[t], background[t], MIN_MOTION if outlined else SLOW, MIN_SHARE)
         return _reaching_out((speed > 0) & ~masks[t], masks[t], None if plain is None else plain[t])
 
-    return float(np.median(in_threads(of_pair, np.flatnonzero(masks.any((1, 2))).tolist())))
+    pairs = np.flatnonzero(masks.any((1, 2))).tolist()
+    return float(np.median(in_threads(of_pair, pairs[:: max(1, len(pairs) // MEASURED)])))
 
 
 def _reaching_out(moving: np.ndarray, mask: np.ndarray, plain: np.ndarray | None) -> float:

@@ -119,6 +119,7 @@ class EstimateFlow(Settings):
         layers = self._has_layers() and not strokes
         first = first_flow(method, frames, mask, self._initial_guess(), follows, outlined, layers)
         flow = first.background if follows_background(frames, mask, first, outlined) else first.completed
+        is_background = first.hides_all and first.completed is first.background
         del first  # large, and no longer needed
         corrects = self.correction and method.completes and not (self.learned or strokes)
         if corrects and flow.with_passing:
@@ -131,7 +132,7 @@ class EstimateFlow(Settings):
         passes = self.passes or (2 if not is_final and needs_second_pass(flow, mask, follows) else 1)
         for _ in range(passes - 1):
             flow = refined_flow(method, _draft(frames, mask, flow), mask, flow)
-        return flow
+        return replace(flow, background=is_background)
 
     def _has_layers(self) -> bool:
         return False

@@ -66,3 +66,9 @@ def test_a_shadow_for_a_while_counts_in_a_long_window(frames: int, spoilt: bool)
     flow = plane.copy()
     flow[40 : 40 + frames][BELOW] = 0
     assert much_clings(flow, plane, masks, np.zeros(80, bool)) == spoilt
+
+
+@pytest.mark.parametrize(("camera", "plane"), [(16, False), (24, True)])
+def test_the_plane_is_used_in_a_whip_pan(camera: int, plane: bool) -> None:
+    masks = box_masks(3, 240, 400, (160, 90, 80, 50))
+    assert first_flow(MaskedDis(), pan(3, 240, 400, camera), masks).background.background == plane

@@ -18,7 +18,8 @@ from vidinpaint.numerics.threads import in_threads
 BORDER = 4  # pixels beside a mask
 CLOSER = 0.8  # difference to the motion of the mask, relative to the background's: ground shows through a shadow
 MUCH = 0.04  # of the border; shadows that spoilt the flow took .08 to .39, and most clean borders .02 at most
-SMALL, A_WHILE = 0.1, 6  # the largest share that is left out in one frame; frames for which more spoils the flow, too
+MUCH_FOR_A_WHILE, A_WHILE = 0.15, 6  # the same in so many frames in a row
+SMALL = 0.1  # the same in one frame; more is rather something behind the object that goes the same way
 BESIDE, UNDER = 6, 24  # pixels over which a part spreads its motion beside the masks, and under them
 
 
@@ -32,7 +33,7 @@ def much_clings(flow: np.ndarray, background: np.ndarray, masks: np.ndarray, sti
     pairs = np.flatnonzero(~still & masks[:-1].any((1, 2))).tolist()
     shares = in_threads(lambda t: _clinging(flow[t], background[t], masks[t], masks[t + 1])[1], pairs)
     in_a_row = (sum(shares[first : first + A_WHILE]) / A_WHILE for first in range(len(shares)))
-    return sum(shares) > MUCH * len(shares) or max(in_a_row, default=0) > SMALL
+    return sum(shares) > MUCH * len(shares) or max(in_a_row, default=0) > MUCH_FOR_A_WHILE
 
 
 def leave_out_clinging(flow: np.ndarray, background: np.ndarray, masks: np.ndarray, partner_masks: np.ndarray) -> None:

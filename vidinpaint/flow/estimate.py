@@ -40,6 +40,7 @@ something."""
 SLOW_CAMERA = 1.0
 """Pixels per frame up to which both motions are tried even then, if masks outline an object. A faster camera may follow
 it, and flow that leads to its shadow again agrees almost as well as the background's."""
+WHIP_PAN = 20.0  # pixels per frame from which on flow fails beside a mask in some frames, and the plane does not
 NEAR_MASK = 3  # pixels around a mask where even good flow may be wrong
 
 
@@ -69,7 +70,7 @@ def first_flow(
     frames float32 (T, H, W, 3) in [0, 1], masks bool (T, H, W). Pixels under the masks are never read.
     guess    gives a further hypothesis of the motion under the masks. Default: none
     follows  whether the masks may follow an object: only then is the background's motion alone tried, and with a
-             method that leaves out the masks only if `much_clings` to them. Default: True
+             method that leaves out the masks only if `much_clings` to them, or in a `WHIP_PAN`. Default: True
     outlined whether they are known to outline one, so that slow motion beside them is another's. Default: True
     layers   whether what passes a mask that stays gets a flow of its own, see `disturbed_region`. Default: False
     """
@@ -79,7 +80,7 @@ def first_flow(
         return _without_choice(_flow_pair(forward, backward, still))
     alone, reaching = None, np.inf
     background = plane_flows(around, masks) if follows or layers else []
-    is_spoilt = follows and (not method.completes or much_clings(forward, background[0], masks, still))
+    is_spoilt = follows and (not method.completes or _is_spoilt(around, background[0], masks))
     if is_spoilt or (follows and outlined):
         measured = masks[:-1] & ~still[:, None, None]
         reaching = reaching_out(forward, background[0], measured, outlined)
@@ -108,6 +109,12 @@ def first_flow(
     else:  # beside an object, inertia gains nothing here, or carries the motion of its soft edge
         completed = _by_trajectories(around, frames, masks, guess, inertia=follows and not outlined)
     return FirstFlow(completed, alone or completed, hides_all=reaching < HARDLY_REACHING)
+
+
+def _is_spoilt(around: FlowAround, plane: np.ndarray, masks: np.ndarray) -> bool:
+    """Whether even flow that leaves out the masks may be wrong beside them; plane: the background's, forward."""
+    is_fast = np.median(lengths(camera_motion(plane))) > WHIP_PAN
+    return bool(is_fast) or much_clings(around.forward, plane, masks, around.still)
 
 
 def _by_trajectories(

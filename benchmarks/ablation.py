@@ -93,7 +93,7 @@ STEPS: dict[str, dict[str, Step]] = {
         ),
         "meeting the surroundings": Step(function="vidinpaint.stages.replaced_surroundings.meet_surroundings"),
         "own motion of what is partly hidden": Step(function="vidinpaint.flow.estimate.keep_partly_hidden"),
-        "completed flow where nothing clings to the masks": Step(
+        "completed flow where little clings to the masks": Step(
             function="vidinpaint.flow.estimate.much_clings", instead=lambda *_: True
         ),
         "layers for what passes behind": Step(("layers.on=false",)),

@@ -25,9 +25,13 @@ def test_only_beside_a_shadow_is_the_plane_used(has_shadow: bool) -> None:
     frames = pan(T, H, W, CAMERA)
     if has_shadow:
         frames[BELOW] = 0.5 * texture(12, 80, seed=1)
-    flow = first_flow(MaskedDis(), frames, MASKS).background
+    flow = first_flow(MaskedDis(), frames, MASKS, corrects=True).background
     assert flow.background == has_shadow
     assert np.abs(flow.forward - PLANE)[MASKS[1:]].mean() < 0.2
+
+
+def test_without_the_correcting_network_the_plane_is_used_beside_a_clean_border_too() -> None:
+    assert first_flow(MaskedDis(), pan(T, H, W, CAMERA), MASKS).background.background
 
 
 @pytest.mark.parametrize(("speed", "clings"), [(0, True), (-1.5, True), (-2.8, False), (-6, False), (4, False)])
@@ -71,4 +75,4 @@ def test_a_shadow_for_a_while_counts_in_a_long_window(frames: int, spoilt: bool)
 @pytest.mark.parametrize(("camera", "plane"), [(16, False), (24, True)])
 def test_the_plane_is_used_in_a_whip_pan(camera: int, plane: bool) -> None:
     masks = box_masks(3, 240, 400, (160, 90, 80, 50))
-    assert first_flow(MaskedDis(), pan(3, 240, 400, camera), masks).background.background == plane
+    assert first_flow(MaskedDis(), pan(3, 240, 400, camera), masks, corrects=True).background.background == plane

@@ -13,12 +13,6 @@ FRAMES, HEIGHT, WIDTH = 4, 120, 200
 MASK_SPEED = 3  # pixels per frame, to the right
 
 
-@pytest.fixture(autouse=True)
-def _something_clings(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Only then is the background's motion tried."""
-    monkeypatch.setattr("vidinpaint.flow.estimate.much_clings", lambda *_: True)
-
-
 def texture(seed: int) -> np.ndarray:
     noise = np.random.default_rng(seed).random((HEIGHT, WIDTH, 3), np.float32)
     return np.clip(0.5 + 3 * (cv2.GaussianBlur(noise, (0, 0), 1.5) - 0.5), 0, 1)

@@ -64,15 +64,17 @@ def first_flow(
     follows: bool = True,
     outlined: bool = True,
     layers: bool = False,
+    corrects: bool = False,
 ) -> FirstFlow:
     """Flow around the masks by `method`, completed under them.
 
     frames float32 (T, H, W, 3) in [0, 1], masks bool (T, H, W). Pixels under the masks are never read.
     guess    gives a further hypothesis of the motion under the masks. Default: none
-    follows  whether the masks may follow an object: only then is the background's motion alone tried, and with a
-             method that leaves out the masks only if `much_clings` to them, or in a `WHIP_PAN`. Default: True
+    follows  whether the masks may follow an object: only then is the background's motion alone tried. Default: True
     outlined whether they are known to outline one, so that slow motion beside them is another's. Default: True
     layers   whether what passes a mask that stays gets a flow of its own, see `disturbed_region`. Default: False
+    corrects whether `corrected_flow` will follow. That is better than the background's motion alone, which is then
+             tried only if `much_clings` to the masks, or in a `WHIP_PAN`. Default: False
     """
     around = flow_around(method, frames, masks)
     forward, backward, still = around
@@ -80,7 +82,7 @@ def first_flow(
         return _without_choice(_flow_pair(forward, backward, still))
     alone, reaching = None, np.inf
     background = plane_flows(around, masks) if follows or layers else []
-    is_spoilt = follows and (not method.completes or _is_spoilt(around, background[0], masks))
+    is_spoilt = follows and (not corrects or _is_spoilt(around, background[0], masks))
     if is_spoilt or (follows and outlined):
         measured = masks[:-1] & ~still[:, None, None]
         reaching = reaching_out(forward, background[0], measured, outlined)

@@ -117,22 +117,24 @@ class EstimateFlow(Settings):
     ) -> FlowPair:
         """follows, outlined: see `first_flow`; strokes: whether the masks are as thin as letters."""
         layers = self._has_layers() and not strokes
-        first = first_flow(method, frames, mask, self._initial_guess(), follows, outlined, layers)
+        corrects = self.correction and method.completes and not (self.learned or strokes)
+        first = first_flow(method, frames, mask, self._initial_guess(), follows, outlined, layers, corrects)
         flow = first.background if follows_background(frames, mask, first, outlined) else first.completed
         is_background = first.hides_all and first.completed is first.background
         del first  # large, and no longer needed
-        corrects = self.correction and method.completes and not (self.learned or strokes)
         if corrects and flow.with_passing:
             return replace(flow, with_passing=corrected_flow(frames, mask, flow.with_passing))
         if flow.background or flow.static.all():
             return flow
         if corrects:
             flow = corrected_flow(frames, mask, flow)
+        if is_background:
+            return replace(flow, background=True)
         is_final = corrects or (outlined and method.completes)  # beside an object, a draft shows its edge and shadow
         passes = self.passes or (2 if not is_final and needs_second_pass(flow, mask, follows) else 1)
         for _ in range(passes - 1):
             flow = refined_flow(method, _draft(frames, mask, flow), mask, flow)
-        return replace(flow, background=is_background)
+        return flow
 
     def _has_layers(self) -> bool:
         return False

@@ -84,13 +84,7 @@ def first_flow(
     background = plane_flows(around, masks) if follows or layers else []
     is_spoilt = follows and (not corrects or _is_spoilt(around, background[0], masks))
     if is_spoilt or (follows and outlined):
-        measured = masks[:-1] & ~still[:, None, None]
-        reaching = reaching_out(forward, background[0], measured, outlined)
-        if outlined and reaching >= HARDLY_REACHING:  # only then: a plain sky helps to tell how the horizon moves
-            plain = plain_places(frames, masks)
-            background.clear()  # large
-            background = plane_flows(around, masks, plain)
-            reaching = reaching_out(forward, background[0], measured, outlined, plain)
+        reaching = _reaching(around, background, frames, masks, outlined)
     if layers and method.completes:
         region = disturbed_region(frames, masks, background[0], forward, outlined)
         if region is not None:
@@ -111,6 +105,20 @@ def first_flow(
     else:  # beside an object, inertia gains nothing here, or carries the motion of its soft edge
         completed = _by_trajectories(around, frames, masks, guess, inertia=follows and not outlined)
     return FirstFlow(completed, alone or completed, hides_all=reaching < HARDLY_REACHING)
+
+
+def _reaching(
+    around: FlowAround, background: list[np.ndarray], frames: np.ndarray, masks: np.ndarray, outlined: bool
+) -> float:
+    """See `reaching_out`. If that is much beside an object, the list gets new `plane_flows`, without plain places."""
+    measured = masks[:-1] & ~around.still[:, None, None]
+    reaching = reaching_out(around.forward, background[0], measured, outlined)
+    if not outlined or reaching < HARDLY_REACHING:  # a plain sky helps to tell how the horizon moves
+        return reaching
+    plain = plain_places(frames, masks)
+    background.clear()  # large
+    background.extend(plane_flows(around, masks, plain))
+    return reaching_out(around.forward, background[0], measured, outlined, plain)
 
 
 def _is_spoilt(around: FlowAround, plane: np.ndarray, masks: np.ndarray) -> bool:

@@ -102,6 +102,13 @@ def test_a_slow_thing_does_not_travel_over_ground_that_no_map_fits(parallax: int
     assert travels(path, scene) == passes
 
 
+@pytest.mark.parametrize(("in_the_picture", "passes"), [(1, False), (5, True)])
+def test_what_the_camera_follows_is_left_to_the_flow(in_the_picture: int, passes: bool) -> None:
+    frames, _, masks = street()
+    poses, ground = (np.array([translation(speed * t, 0) for t in range(4)]) for speed in (in_the_picture, -3))
+    assert travels(ThingPath(range(4), poses, ground), Scene(frames.__getitem__, masks, masks)) == passes
+
+
 def test_who_never_comes_out_again_gets_no_layer() -> None:
     frames, _, masks = street(last=HIDDEN)
     assert not layers_of(frames, masks)

@@ -28,6 +28,11 @@ class Path(NamedTuple):
         return _speed(self.poses[:, :2, 2] - _carried(self.poses, self.ground))
 
     @property
+    def is_followed(self) -> bool:
+        """Whether the camera follows it: in the picture, it gets on more slowly than the ground."""
+        return _speed(self.poses[:, :2, 2]) < self.ground_speed
+
+    @property
     def ground_speed(self) -> float:
         """Pixels per frame by which the ground under it gets on in the picture."""
         return _speed(_carried(self.poses, self.ground))

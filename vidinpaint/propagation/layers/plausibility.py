@@ -59,6 +59,8 @@ def passes_behind(track: Track, scene: Scene) -> bool:
 
 def travels(path: Path, scene: Scene) -> bool:
     """Whether it soon uncovers the ground; before a moving camera, what is slower may just be nearer than that."""
+    if path.is_followed:  # flow keeps it; a layer cut a surfer's spray and a camel's legs
+        return False
     error = float(np.median([scene.ground_error(t) for t in path.frames[:-1]]))
     return path.speed >= max(MIN_TRAVEL, MIN_SHARE * path.ground_speed, MIN_ERRORS * error)
 

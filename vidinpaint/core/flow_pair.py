@@ -21,6 +21,11 @@ def camera_motion(flow: np.ndarray) -> np.ndarray:
     return _medians(samples.reshape(-1, 2, samples[0, 0].size if len(flow) else 1))
 
 
+def camera_speed(flow: np.ndarray) -> float:
+    """Pixels per frame of the `camera_motion`, in the median of all fields."""
+    return float(np.median(np.linalg.norm(camera_motion(flow), axis=1)))
+
+
 def sampled_flow(flow: np.ndarray, every: int) -> np.ndarray:
     """A copy of flow[:, ::every, ::every]; as complex numbers, NumPy copies its vectors five times as fast."""
     vectors = np.ascontiguousarray(flow, np.float32).view(np.complex64)

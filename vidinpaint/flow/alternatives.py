@@ -12,7 +12,7 @@ import numpy as np
 
 from vidinpaint.core.window import Box
 from vidinpaint.flow.inertia import BLOCK, block_depth
-from vidinpaint.flow.planar import fitted_plane, planar_fields
+from vidinpaint.flow.planar import planar_part
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.resampling import block_means, warped
@@ -46,7 +46,7 @@ class Field(NamedTuple):
         velocity = block_means(flow, BLOCK)
         end = warped(other_depth, velocity / BLOCK)
         known = cv2.resize((start + end < 1).view(np.uint8), flow.shape[1::-1], interpolation=cv2.INTER_NEAREST)
-        plane = planar_fields(fitted_plane(flow, known)[None], *end.shape)[0]
+        plane = planar_part(flow, known, end.shape)
         return cls(velocity, velocity - plane, start, end, texture)
 
     @property

@@ -7,7 +7,7 @@ passer-by would stand there as a ghost. So the background is completed without t
 import cv2
 import numpy as np
 
-from vidinpaint.core.flow_pair import camera_motion
+from vidinpaint.core.flow_pair import camera_motion, camera_speed
 from vidinpaint.flow.ground_places import aligned, ground_places
 from vidinpaint.flow.transients import transients
 from vidinpaint.numerics.channels import channel_max, lengths
@@ -55,7 +55,7 @@ def disturbed_region(
     """
     places = ground_places(plane)
     stays = _staying_share(masks, places) >= (MIN_STANDING if outlined else MIN_STAYING)
-    if not stays or not (outlined or np.median(lengths(camera_motion(plane))) <= MAX_CAMERA):
+    if not stays or not (outlined or camera_speed(plane) <= MAX_CAMERA):
         return None
     things = transients(frames, masks, places)
     around = np.stack(in_threads(lambda t: _around(things[t], _any_near(masks, t, RECENT)), range(len(masks))))

@@ -8,7 +8,7 @@ from typing import NamedTuple
 import cv2
 import numpy as np
 
-from vidinpaint.core.flow_pair import CAMERA_RESTS, FirstFlow, FlowPair, camera_motion
+from vidinpaint.core.flow_pair import CAMERA_RESTS, FirstFlow, FlowPair, camera_motion, camera_speed
 from vidinpaint.flow.camera_compensation import compensate_camera
 from vidinpaint.flow.clinging import leave_out_clinging, much_clings
 from vidinpaint.flow.completion import background_planes, complete
@@ -97,7 +97,7 @@ def first_flow(
         leave_out_clinging(backward, background[1], masks[1:], masks[:-1])
     del background  # large
     if alone and reaching < HARDLY_REACHING:
-        if method.completes and (not outlined or np.median(lengths(alone.camera[0])) < SLOW_CAMERA):
+        if method.completes and (not outlined or camera_speed(alone.forward) < SLOW_CAMERA):
             return FirstFlow(_with_inertia(around, masks, follows), alone, hides_all=True)
         return _without_choice(alone)
     if method.completes and not guess:  # planes and trajectories would only replace what it has measured
@@ -123,8 +123,7 @@ def _reaching(
 
 def _is_spoilt(around: FlowAround, plane: np.ndarray, masks: np.ndarray) -> bool:
     """Whether even flow that leaves out the masks may be wrong beside them; plane: the background's, forward."""
-    is_fast = np.median(lengths(camera_motion(plane))) > WHIP_PAN
-    return bool(is_fast) or much_clings(around.forward, plane, masks, around.still)
+    return camera_speed(plane) > WHIP_PAN or much_clings(around.forward, plane, masks, around.still)
 
 
 def _by_trajectories(

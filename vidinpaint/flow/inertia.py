@@ -72,7 +72,7 @@ class _Acceleration(NamedTuple):
         """From the flow out of one frame, in both directions."""
         measured = forward.estimate.velocity + backward.estimate.velocity
         known = np.maximum(forward.depth, backward.depth) < 0.5
-        camera = planar_part(measured, known)  # an even pan, too, slows things down towards the middle of the picture
+        camera = planar_part(measured, known, known.shape)  # an even pan, too, slows things down towards the middle
         own = measured - camera
         mean = camera + local_mean(own / (1 + (lengths(own) / SHARED) ** 2)[..., None], known, AROUND)
         return cls(mean, MIN_VARIANCE + LASTING * _typical(lengths(measured - mean), known) ** 2)

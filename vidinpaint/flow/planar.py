@@ -44,9 +44,9 @@ def fitted_plane(flow: np.ndarray, known: np.ndarray) -> np.ndarray:
     return np.asarray(plane[0])
 
 
-def planar_part(field: np.ndarray, known: np.ndarray) -> np.ndarray:
-    """float32 (H, W, 2): the motion of the plane that fits one field; see `fit_planar`."""
-    return np.asarray(planar_fields(fitted_plane(field, known)[None], *known.shape)[0])
+def planar_part(field: np.ndarray, known: np.ndarray, shape: tuple[int, ...]) -> np.ndarray:
+    """float32 (*shape, 2): the motion of the plane that fits one field, in its pixels; see `fit_planar`."""
+    return np.asarray(planar_fields(fitted_plane(field, known)[None], *shape)[0])
 
 
 def planar_fields(planes: np.ndarray, H: int, W: int) -> np.ndarray:

@@ -11,6 +11,7 @@ from vidinpaint.core.natural_order import natural_order
 from vidinpaint.core.numbering import missing_numbers, numbers_of, ranges_in_words, ranges_of
 from vidinpaint.masks.mask_image import EXTENSIONS, read_mask_image
 from vidinpaint.masks.sources.interface import MaskSource, ReadMasks, TargetClip
+from vidinpaint.masks.sources.recent_masks import RecentMasks
 
 
 @dataclass(frozen=True)
@@ -36,7 +37,7 @@ class Folder(MaskSource):
             paths = map(of_frame.get, range(start, stop))
             return np.stack([read_mask_image(path, clip.size) if path else nothing for path in paths])
 
-        return read
+        return RecentMasks(read, (clip.size.height, clip.size.width))
 
     def _by_number(self, images: list[Path], clip: TargetClip) -> Mapping[int, Path] | None:
         """The image of each frame that the mask applies to; None unless both frames and masks are numbered."""

@@ -11,6 +11,7 @@ from vidinpaint.masks.marked_pixels import marked_pixels
 from vidinpaint.masks.mask_size import MaskSize
 from vidinpaint.masks.sources.image import Image
 from vidinpaint.masks.sources.interface import CHUNK, MaskSource, MaskVideo, ReadMasks, TargetClip
+from vidinpaint.masks.sources.recent_masks import RecentMasks
 from vidinpaint.masks.timing import match_by_time
 
 EXPECTED = "a mask (an image, a folder of images or a video)"
@@ -49,7 +50,7 @@ class Video(MaskSource):
             parts = [shown[at : at + CHUNK] for at in range(0, len(shown), CHUNK)]
             return np.concatenate([_read_masks(video, part, clip.size, clip.name) for part in parts])
 
-        return read
+        return RecentMasks(read, (clip.size.height, clip.size.width))
 
     def _video(self, clip: TargetClip) -> MaskVideo:
         if not self.path.stat().st_size:

@@ -4,6 +4,7 @@ import itertools
 import logging
 from collections.abc import Mapping
 from dataclasses import dataclass
+from unittest.mock import Mock
 
 import numpy as np
 import pytest
@@ -247,3 +248,11 @@ def test_a_crop_reaches_as_far_as_a_swinging_camera_moves_in_one_frame() -> None
 def test_a_fast_camera_gets_a_larger_crop_where_flow_is_downscaled(width: int, area: int) -> None:
     (crop,) = find_crops([(Box(400, 300, 100, 60),)], width, 720, 64, reach=600)
     assert crop.area == pytest.approx(area, rel=0.02)
+
+
+@pytest.mark.parametrize("box", [MASK, Box(60, 60, WIDTH - 120, HEIGHT - 120)])
+def test_room_for_shadows_is_asked_for_only_where_a_crop_can_grow(box: Box) -> None:
+    room = Mock(wraps=Masks({0: (Box(0, 100, 340, 30),)}))
+    (window,) = make_windows([(0, 1)], Masks({0: (box,)}), WIDTH, HEIGHT, FRAME_BYTES, WindowSettings(), room=room)
+    assert window.crops[0].x == 0
+    assert room.boxes.called == (box == MASK)

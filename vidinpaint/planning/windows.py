@@ -97,6 +97,7 @@ def make_windows(
     picture: Box | None = None,
     frugal: bool = False,
     are_thick: Callable[[int], bool] | None = None,
+    room: MaskBoxes | None = None,
 ) -> tuple[Window, ...]:
     """Windows, in order, such that each frame of the shots belongs to one of them.
 
@@ -107,11 +108,12 @@ def make_windows(
     picture       the part of the frames between black bars. Default: None, there are none
     frugal        whether to stay within `LARGE_MEMORY` where windows keep `LONG_ENOUGH` frames. Default: False
     are_thick     whether the masks of a frame may be inpainted in blocks, see `Window.block`. Default: None, none may
+    room          larger boxes that crops must hold; not asked where a crop is all of the picture. Default: the masks
 
     The crops of a window hold all masks of its own frames; a window without masks reads no context.
     Raises MaskCoverageError where masks cover a shot completely.
     """
-    planner = _Planner(masks, width, height, frame_bytes, settings, motion, picture, frugal, are_thick)
+    planner = _Planner(masks, width, height, frame_bytes, settings, motion, picture, frugal, are_thick, room)
     windows: list[Window] = []
     for shot, (start, stop) in enumerate(shots):
         planner.check_known_pixels(start, stop)
@@ -141,6 +143,7 @@ class _Planner:
     picture: Box | None
     frugal: bool
     are_thick: Callable[[int], bool] | None
+    room: MaskBoxes | None
 
     @property
     def memory(self) -> float:
@@ -207,16 +210,20 @@ class _Planner:
 
     def _window(self, shot: int, piece: tuple[int, int], start: int, stop: int, context: int, block: int) -> Window:
         first, last = piece
-        masks = map(self.masks.boxes, range(first, last))
-        reach = self._reach(first, last)
-        filled = max(map(self._filled, range(first, last)))
-        margin = max(self.settings.margin, reach // REACH)  # or no two frames would show the same
-        crops = find_crops(masks, self.width, self.height, margin, reach, filled, self.picture)
+        crops = self._crops(self.masks, first, last)
+        if self.room and (self.picture or Box(0, 0, self.width, self.height)) not in crops:
+            crops = self._crops(self.room, first, last)
         if not crops:
             return Window(0, shot, first, last, first, last)
         read_start = self._first_clear(first, max(start, first - context))
         read_stop = self._first_clear(last - 1, min(stop, last + context) - 1) + 1
         return Window(0, shot, first, last, read_start, read_stop, crops, block)
+
+    def _crops(self, masks: MaskBoxes, first: int, last: int) -> tuple[Box, ...]:
+        frames, reach = range(first, last), self._reach(first, last)
+        filled = max(self._filled(masks, index) for index in frames)
+        margin = max(self.settings.margin, reach // REACH)  # or no two frames would show the same
+        return find_crops(map(masks.boxes, frames), self.width, self.height, margin, reach, filled, self.picture)
 
     def _first_clear(self, edge: int, limit: int) -> int:
         """From a window's first or last frame to the limit, the first frame without a mask, or else the limit.
@@ -226,10 +233,10 @@ class _Planner:
         frames = range(edge, limit, 1 if edge < limit else -1)
         return next((frame for frame in frames if not self.masks.boxes(frame)), limit)
 
-    def _filled(self, index: int) -> float:
+    def _filled(self, masks: MaskBoxes, index: int) -> float:
         """Share of the boxes in one frame that is masked, 0 to 1."""
-        area = sum(box.area for box in self.masks.boxes(index))
-        return min(1.0, self.masks.share(index) * self.width * self.height / max(area, 1))
+        area = sum(box.area for box in masks.boxes(index))
+        return min(1.0, masks.share(index) * self.width * self.height / max(area, 1))
 
     def _reach(self, first: int, last: int) -> int:
         """Pixels that the camera moves in REACH frames at its highest speeds in the window (90 % quantile)."""

@@ -69,7 +69,10 @@ class MakePlan(WindowSettings):
         size = info.width, info.height
         frugal = self.automatic and downscaling_steps(*size, LONGEST) > 0
         thick = partial(self._are_thick, masks, info.height)
-        return make_windows(shots, boxes, *size, frame_bytes, self, timeline.motion, timeline.picture, frugal, thick)
+        room = None if boxes is masks else boxes
+        return make_windows(
+            shots, masks, *size, frame_bytes, self, timeline.motion, timeline.picture, frugal, thick, room
+        )
 
     def _are_thick(self, masks: Masks, height: int, index: int) -> bool:
         """Whether the masks of a frame may be inpainted in blocks."""

@@ -4,6 +4,7 @@ from pathlib import Path
 from typing import Any
 
 import numpy as np
+from threadpoolctl import threadpool_limits
 
 from vidinpaint.core.errors import OutputError, SettingError
 from vidinpaint.core.jit_notice import show_compilation
@@ -88,7 +89,8 @@ def run_job(
 
 def _run_in_process(job: Job, frames: np.ndarray | None, progress: Progress, debug: Path | None) -> Report | np.ndarray:
     with ClipSession(job, frames, progress, debug) as session:
-        session.compute_missing(RUNNERS[job.runner])
+        with threadpool_limits(1, "blas"):  # its threads spin after each product, on cores that the stages need
+            session.compute_missing(RUNNERS[job.runner])
         report = session.finish()
         if report is None:
             actual = f"missing or changed files in {job.work!r}"

@@ -19,6 +19,7 @@ FLAT, TINY = np.float32(0.01), np.float32(1e-6)  # added to squared gradients, a
 SLOPING = np.float32(3e-4)  # squared slope of the flow up to which it is continued evenly, and not in steps
 ONE = np.float32(1)
 BORDER = 2  # pixels, as far as second derivatives reach
+PAGE, LINE = 1024, 16  # numbers in a page of memory, and in a line of the cache
 DERIVATIVES = ((0, 12, 0), (1, 12, 1), (3, 0, 0), (4, 0, 1), (5, 1, 1), (6, 2, 0), (7, 2, 1))
 """x, y, xx, xy, yy, xt, yt: the plane of each, the plane that it is taken of, and whether downwards."""
 
@@ -30,10 +31,18 @@ def refined_where_known(
 
     first, second float32 (H, W) in 0..255; known, second_known float32 (H, W), 1 or 0.
     """
-    height, width = first.shape
-    room, result = np.zeros((24, height + 2 * BORDER, width + 2 * BORDER), np.float32), np.array(flow, order="C")
+    room, result = np.zeros((24, *_room_for(*first.shape)), np.float32), np.array(flow, order="C")
     _refine_in_place((first, second, known, second_known), result, room, room.reshape(len(room), -1), rounds)
     return result
+
+
+def _room_for(height: int, width: int) -> tuple[int, int]:
+    """Rows and columns of a plane. Planes a whole number of pages apart push each other out of the processor's cache.
+
+    That took three times as long, and happened at a quarter of 432 x 240.
+    """
+    rows, columns = height + 2 * BORDER, width + 2 * BORDER
+    return rows + ((rows * columns + LINE) % (PAGE // 2) < 2 * LINE), columns
 
 
 @vector_kernel

@@ -6,7 +6,7 @@ import numpy as np
 from vidinpaint.marks.unblending import NOISE
 from vidinpaint.numerics.channels import channel_mean
 from vidinpaint.numerics.morphology import dilate
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.threads import stacked
 
 _TEXTURE = 4.0  # pixels: sigma of the blur that parts texture from shading
 _STILL = 2.0  # frames that differ: with fewer, none shows what is under the mark
@@ -33,7 +33,7 @@ def correlations(frames: np.ndarray, known: np.ndarray, noise: float) -> np.ndar
         luma = channel_mean(frame)
         return np.asarray((luma - cv2.GaussianBlur(luma, (0, 0), _TEXTURE))[known])
 
-    samples = np.stack(in_threads(texture, frames))
+    samples = stacked(texture, frames)
     products = samples @ samples.T
     scale = np.sqrt(np.diag(products) + noise**2 * samples.shape[1])
     correlation = np.clip(products / scale[:, None] / scale[None], 0, 1)

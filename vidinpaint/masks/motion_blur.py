@@ -13,7 +13,7 @@ from vidinpaint.masks.border import Frames, signed_distance
 from vidinpaint.masks.carrying import SIDE, small
 from vidinpaint.masks.masks import Masks
 from vidinpaint.masks.soft_edge import edge_slopes
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.threads import in_threads, stacked
 
 HALF_WAY, MOST = 0.5, 0.06  # of the motion in a frame, and of the frame's shorter side
 SPARE = 0.25  # of the rim, beyond the blur
@@ -39,7 +39,7 @@ class MotionBlur:
             distance, reach = edges
             return np.asarray(mask | (cv2.resize(distance - reach, mask.shape[::-1]) < SPARE * self._rim))
 
-        return np.stack(in_threads(lambda one: blurred(*one), zip(given, self._edges(start, stop))))
+        return stacked(lambda one: blurred(*one), zip(given, self._edges(start, stop)))
 
     def shows_in(self, numbers: Sequence[int], frames: Frames) -> bool:
         """Whether the fast edges are soft in some frames float32 (H, W, 3), given with their numbers."""

@@ -5,18 +5,22 @@ import numpy as np
 from vidinpaint.numerics.kernels import kernel, run_in_ranges, vector_inner
 
 HALVINGS = 10  # of the interval in which `robust_deviation` looks for the median
+FEW = 64  # pictures, up to which sorting whole rows is faster than a search in each pixel
 
 
 def median(values: np.ndarray) -> np.ndarray:
     """The median over the first axis of (N, ...), N > 0, all finite."""
     middle = len(values) // 2
+    if values.ndim == 3 and values.dtype == np.float32 and len(values) <= FEW:
+        median_of_known(ordered := values.copy(), np.zeros(values.shape, bool))
+        return np.asarray((ordered[middle] + ordered[-1 - middle]) / 2)
     ordered = np.partition(values.T.copy(), middle)  # for one place, along rows, NumPy uses vector instructions
     high = ordered[..., middle].T
     return np.asarray(high if len(values) % 2 else (ordered[..., :middle].max(-1).T + high) / 2)
 
 
 def median_of_known(values: np.ndarray, unknown: np.ndarray) -> np.ndarray:
-    """float32 (H, W): the median over the first axis of what is known, -1 where nothing is; the values are changed.
+    """float32 (H, W): the median over the first axis of what is known, -1 where nothing is; the values are sorted.
 
     values float32 (T, H, W), at least 0; unknown bool (T, H, W)
     """

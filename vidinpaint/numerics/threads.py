@@ -1,6 +1,6 @@
-"""`in_threads` calls a function for many items at once, `frame_by_frame` for the frames of arrays; `alongside` computes
-one result meanwhile; `made_ahead` makes items before they are asked for; `one_opencv_thread` makes OpenCV leave threads
-to the caller.
+"""`in_threads` calls a function for many items at once, `stacked` and `frame_by_frame` make arrays of the results;
+`alongside` computes one result meanwhile; `made_ahead` makes items before they are asked for; `one_opencv_thread` makes
+OpenCV leave threads to the caller.
 
 The threads are kept, since starting them would take longer than most calls do, of which a clip needs tens of thousands.
 The calling thread works, too, and waits only for calls that have begun: so they may be nested.
@@ -36,23 +36,34 @@ def in_threads(function: Callable[[_Item], _Result], items: Iterable[_Item]) -> 
         return shared_out(function, items)
 
 
+def stacked(function: Callable[[_Item], np.ndarray], items: Iterable[_Item]) -> np.ndarray:
+    """As `in_threads` for one item or more, with results of the same shape and type: they become one array."""
+    return _each_stacked(lambda item: [function(item)], list(items))[0]
+
+
 def frame_by_frame(function: Callable[..., tuple[np.ndarray, ...]], *arrays: np.ndarray) -> tuple[np.ndarray, ...]:
     """What the function returns for arrays (T, ...), called for one frame (1, ...) at a time and joined again.
 
     Several threads work at once, and what is computed in between stays in the processor's own memory: with arrays of
     a whole window, most of the time would go into waiting for the machine's.
     """
+    frames = [[array[t : t + 1] for array in arrays] for t in range(len(arrays[0]))]
+    return _each_stacked(lambda frame: [value[0] for value in function(*frame)], frames)
+
+
+def _each_stacked(function: Callable[[_Item], list[np.ndarray]], items: list[_Item]) -> tuple[np.ndarray, ...]:
+    """Each thread writes its results at once: joining them at the end would take twice the memory, and one thread."""
     results: list[np.ndarray] = []
-    count, lock = len(arrays[0]), Lock()
+    lock = Lock()
 
-    def compute(t: int) -> None:
-        values = function(*(array[t : t + 1] for array in arrays))
-        with lock:  # written at once: joining them at the end would take twice the memory
-            results[:] = results or [np.empty((count, *value.shape[1:]), value.dtype) for value in values]
+    def compute(number: int) -> None:
+        values = function(items[number])
+        with lock:
+            results[:] = results or [np.empty((len(items), *value.shape), value.dtype) for value in values]
         for result, value in zip(results, values):
-            result[t] = value[0]
+            result[number] = value
 
-    in_threads(compute, range(count))
+    in_threads(compute, range(len(items)))
     return tuple(results)
 
 

@@ -6,7 +6,8 @@ import numpy as np
 
 from vidinpaint.detection.text.looks import Look
 from vidinpaint.detection.text.planes import core, high_frequencies
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.median import median
+from vidinpaint.numerics.threads import stacked
 
 HALF = 0.5
 """A line that is less visible in its outermost frame fades: one frame more shows it too faintly to be measured."""
@@ -66,10 +67,10 @@ def visible(look: Look) -> np.ndarray:
     height = look.track.box.height
     own = look.track.box.within(look.box)
     part = core(own).within(own).slices
-    high = np.stack(in_threads(lambda image: high_frequencies(image, height)[part], look.grey[:, *own.slices]))
+    high = stacked(lambda image: high_frequencies(image, height)[part], look.grey[:, *own.slices])
     shown = (look.frames >= look.track.first) & (look.frames <= look.track.last)
     for _ in range(2):  # the second time with the frames that show it fully
-        line = np.median(high[shown], axis=0)
+        line = median(high[shown])
         line[np.abs(line) < np.abs(line).max() * 0.15] = 0  # background, of which the median has left little
         values = (high * line).sum((1, 2)) / max(float((line**2).sum()), 1e-6)
         values /= max(float(np.quantile(values, 0.9)), 1e-6)

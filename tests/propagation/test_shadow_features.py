@@ -3,7 +3,7 @@
 import numpy as np
 
 from tests.scenes import box_masks, pan
-from vidinpaint.propagation.shadows.along_ground import DARKER, WEIGHT, along_ground
+from vidinpaint.propagation.shadows.along_ground import DARKER, NEXT, SOON, WEIGHT, along_ground
 from vidinpaint.propagation.shadows.along_object import along_object, centres_of
 from vidinpaint.propagation.shadows.regions import shadow_regions
 
@@ -16,6 +16,8 @@ def test_a_point_of_the_ground_is_followed_to_the_last_frame_but_not_out_of_the_
     pictures[-1, ..., :3] += 0.5
     sums = along_ground(pictures, np.full((T - 1, H, W, 2), (-2, 0), np.float32), np.zeros((T, 2), np.float32))
     assert np.allclose(sums[0, DARKER], np.where(np.arange(W) >= 2 * (T - 1), -0.5, 0), atol=1e-4)
+    assert np.allclose(sums[-6:-1, NEXT, 5, -1], [0, 0, 0, 0, -0.5], atol=1e-4)
+    assert np.allclose(sums[-6:-1, SOON, 5, -1], [0, -0.5, -0.5, -0.5, 0], atol=1e-4)
     assert not sums[:, WEIGHT, :, :2].any()
 
 
@@ -38,3 +40,8 @@ def test_no_doubtful_piece_stays_between_a_shadow_and_the_edge_of_the_picture() 
     found = shadow_regions(np.float32(np.maximum(sure, 0.15 * sure.any(2, keepdims=True))), masks, True)
     assert found[:, 50:58, 80:].all()
     assert not found[..., :60].any()
+
+
+def test_nothing_is_carried_over_a_jump_out_of_the_picture() -> None:
+    centres = np.array([(0, 0), (W + 5, -2 * H)], np.float32)
+    assert np.allclose(along_object(np.ones((2, H, W), np.float32), centres, 0.5), 1 / 3)

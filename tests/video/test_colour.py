@@ -11,7 +11,7 @@ from tests.video.clips import pixel_format
 from vidinpaint.core.clip import Clip, Colour, PixelFormat
 from vidinpaint.core.window import Box
 from vidinpaint.video.pixels.chroma import downsample, upsample
-from vidinpaint.video.pixels.colour import composite_into_planes, downscaled_rgb, rgb_from_planes
+from vidinpaint.video.pixels.colour import composite_into_planes, downscaled_rgb, rgb_from_planes, small_mask, small_rgb
 
 FORMATS = ["yuv420p", "yuv422p10le", "yuv444p", "yuv411p", "yuv410p", "yuv440p", "gbrp", "gray", "yuva420p", "gray16le",
            "gbrap16le", "yuv420p16le"]  # fmt: skip
@@ -233,3 +233,16 @@ def test_a_large_frame_has_no_seams_between_its_stripes(name):
     clip, narrow = clip_of(name, (700, 501)), Box(100, 0, 40, 700)
     whole = rgb_from_planes(clip, Box(0, 0, 501, 700))
     assert np.allclose(whole[:, *narrow.slices], rgb_from_planes(clip, narrow), atol=1e-6)
+
+
+@pytest.mark.parametrize("name", FORMATS)
+def test_beside_the_small_mask_a_small_frame_holds_nothing_that_was_masked(name: str) -> None:
+    clip, mask = clip_of(name, (32, 48)), np.zeros((2, 32, 48), bool)
+    mask[:, 5:13, 11:26] = True
+    painted = replace(clip, planes=tuple(plane.copy() for plane in clip.planes))
+    red = np.full((*mask.shape, 3), (1, 0, 0), np.float32)
+    composite_into_planes(painted.planes, clip.format, clip.colour, Box(0, 0, 48, 32), red, mask)
+    differs = (small_rgb(clip, 1, (35, 23)) != small_rgb(painted, 1, (35, 23))).any(2)
+    hidden = small_mask(clip, mask[1], (35, 23))
+    assert not differs[~hidden].any()
+    assert differs[hidden].mean() > 0.8

@@ -14,7 +14,7 @@ from vidinpaint.flow.dis import Dis
 from vidinpaint.masks.masks import Masks
 from vidinpaint.numerics.channels import channel_min
 from vidinpaint.numerics.morphology import dilate, without_pinholes
-from vidinpaint.numerics.threads import in_threads, one_opencv_thread
+from vidinpaint.numerics.threads import in_threads, one_opencv_thread, stacked
 from vidinpaint.overlays.of_clip import Overlays
 from vidinpaint.propagation.exposure import Levels
 from vidinpaint.propagation.in_front.find import things_in_front
@@ -24,10 +24,9 @@ from vidinpaint.propagation.shadows.search import find_shadows, gain_of
 from vidinpaint.propagation.shadows.upright_picture import UprightPicture
 from vidinpaint.propagation.vignetting import vignetting_of
 from vidinpaint.stages.exposure import exposure_of, thumbnails_of
-from vidinpaint.video.pixels.colour import downscaled_rgb, small_rgb
+from vidinpaint.video.pixels.colour import small_mask, small_rgb
 
 MAX_ISLAND = 0.0005  # of the frame; smaller known areas in a mask show hardly any background
-ALL_KNOWN = 0.99  # known share from which on a small pixel holds nothing of the object
 IN_SHADOW, MARGIN = 0.985, 2  # gain below which a shadow is removed, and small pixels around it
 EDGE_IN_FRONT, MARGIN_IN_FRONT = 2, 5  # small pixels around a thing in front that are kept with it, and are no sources
 OVERLAP = 8  # small pixels of the masks that go with what is found: they are wider than the large ones, or cracks stay
@@ -116,11 +115,11 @@ class ShadowSearch:
         """Of two or more consecutive frames, in pieces with their masks bool (T, H, W), True = the object."""
         picture = self.picture
         with one_opencv_thread():
-            first, exposure, (frames, masks, whole, drawn) = self._small(pieces)
-            covered = picture.seen(self.overlays.covered(first, first + len(frames), picture.size))
+            first, exposure, (whole, masks, drawn) = self._small(pieces)
+            covered = picture.seen(self.overlays.covered(first, first + len(masks), picture.size))
+            frames = whole.copy() if covered.any() else whole
             ground = Ground.of(frames, masks, covered)
             in_front = things_in_front(whole, drawn, ground.planes[0])
-            del whole  # large
             if in_front.any():
                 ground = Ground.of(frames, masks, covered | dilate(in_front, MARGIN_IN_FRONT))
             found, gain = self._beside(frames, masks, ground)
@@ -144,40 +143,35 @@ class ShadowSearch:
         return found | masks & dilate(found, OVERLAP, "square"), gain
 
     def _small(self, pieces: Iterable[tuple[Clip, np.ndarray]]) -> tuple[int, Levels, list[np.ndarray]]:
-        """The index of the first frame, the exposure, and the upright pictures in one exposure.
-
-        These are the frames without the object, its masks, the whole frames, and the masks as they were drawn.
-        """
+        """The index of the first frame, the exposure, and the `_small_frame` of all: upright, and in one exposure."""
         size, firsts, small, thumbnails = self.picture.size, [], [], []
-
-        def of_frame(clip: Clip, t: int, mask: np.ndarray, drawn: np.ndarray) -> tuple[np.ndarray, ...]:
-            frame, known = downscaled_rgb(clip, t, mask, size)
-            return frame, known < ALL_KNOWN, small_rgb(clip, t, size), _resized(drawn, size) > 0.5
 
         for clip, masks in pieces:
             firsts.append(clip.first)
             drawn = self.drawn.read(clip.first, clip.first + len(clip))
-            small += in_threads(lambda one: of_frame(*one), zip(repeat(clip), count(), masks, drawn))
+            small += in_threads(lambda one: _small_frame(*one, size), zip(repeat(clip), count(), masks, drawn))
             thumbnails += thumbnails_of(clip, masks)
-        pictures = [np.stack(each) for each in zip(*small)]
+        pictures = [stacked(np.asarray, each) for each in zip(*small)]
         exposure = replace(exposure_of(thumbnails), vignetting=vignetting_of(thumbnails, Dis().between))
-        for frames in pictures[::2]:
-            exposure.placed(Box(0, 0, *size), size, size[::-1]).level(frames)
+        exposure.placed(Box(0, 0, *size), size, size[::-1]).level(pictures[0])
         return firsts[0], exposure, [*map(self.picture.seen, pictures)]
+
+
+def _small_frame(clip: Clip, t: int, mask: np.ndarray, drawn: np.ndarray, size: tuple[int, int]) -> list[np.ndarray]:
+    """Frame t at size (w, h), the pixels that hold anything of the object, and its mask as it was drawn."""
+    return [small_rgb(clip, t, size), small_mask(clip, mask, size), _resized(drawn, size) > 0.5]
 
 
 def _extended(masks: np.ndarray, small: np.ndarray) -> np.ndarray:
     """Masks bool (T, H, W), and what others bool (T, h, w) mark in the downscaled frames."""
     size = masks.shape[2], masks.shape[1]
     island = MAX_ISLAND * masks[0].size  # such as a bit of a wheel beside its shadow
-    return np.stack(
-        in_threads(lambda one: without_pinholes(one[0] | (_resized(one[1], size) > 0.3), island), zip(masks, small))
-    )
+    return stacked(lambda one: without_pinholes(one[0] | (_resized(one[1], size) > 0.3), island), zip(masks, small))
 
 
 def _all_enlarged(small: np.ndarray, masks: np.ndarray) -> np.ndarray:
     """Small masks bool (T, h, w) at the size of others, bool (T, H, W)."""
-    return np.stack(in_threads(lambda one: _resized(one, masks.shape[:0:-1]) > 0.5, small))
+    return stacked(lambda one: _resized(one, masks.shape[:0:-1]) > 0.5, small)
 
 
 def _resized(mask: np.ndarray, size: tuple[int, ...]) -> np.ndarray:

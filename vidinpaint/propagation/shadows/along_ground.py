@@ -7,7 +7,9 @@ count most in which the object has moved on and is far from the point: there, it
 import numpy as np
 
 from vidinpaint.numerics.kernels import kernel
+from vidinpaint.numerics.lane_warping import is_inside, lanes_from, store_from
 from vidinpaint.numerics.resampling import warped
+from vidinpaint.numerics.simd import LANES, gather, where
 
 DISTANCES = 1, 2, 4, 8, 16, 32, 64  # frames
 FAR = 24.0  # pixels from the object, and of its way over the ground, from which on a frame counts fully
@@ -24,7 +26,7 @@ def along_ground(pictures: np.ndarray, flow: np.ndarray, centres: np.ndarray) ->
     flow      float32 (T - 1, h, w, 2) of the ground, to the next frame
     centres   float32 (T, 2) of the object
     """
-    last, flows = len(flow), list(flow)
+    last, flows = len(flow), flow.copy()
     sums = np.zeros((last + 1, 8, *pictures.shape[1:3]), np.float32)
     for distance in DISTANCES:
         for t in range(last - distance // 2):
@@ -32,7 +34,7 @@ def along_ground(pictures: np.ndarray, flow: np.ndarray, centres: np.ndarray) ->
             there = warped(pictures[other], flows[t])
             _compare(pictures[t], there, flows[t], centres[other] - centres[t], other - t, sums[t])
             if other < last:
-                flows[t] = flows[t] + warped(flows[other], flows[t])
+                flows[t] += warped(flows[other], flows[t])
     return sums
 
 
@@ -40,17 +42,20 @@ def along_ground(pictures: np.ndarray, flow: np.ndarray, centres: np.ndarray) ->
 def _compare(here, there, flow, moved, frames, sums):  # type: ignore[no-untyped-def]
     height, width = here.shape[:2]
     for y in range(height):
-        for x in range(width):
-            dx, dy = flow[y, x, 0], flow[y, x, 1]
-            if min(here[y, x, 3], there[y, x, 3]) > 0 and 0 <= x + dx <= width - 1 and 0 <= y + dy <= height - 1:
-                way = abs(dx - moved[0]) + abs(dy - moved[1]) + DRIFT * frames
-                weight, brightness = (min(there[y, x, 3], FAR) * min(way, FAR) * FAR**-2) ** 2, 0.0
-                for c in range(3):
-                    difference = here[y, x, c] - there[y, x, c]
-                    sums[c, y, x] += weight * difference
-                    brightness += difference * (1 / 3)
-                sums[WEIGHT, y, x] += weight
-                sums[DARKER, y, x] = min(sums[DARKER, y, x], brightness)
-                sums[BRIGHTER, y, x] = max(sums[BRIGHTER, y, x], brightness)
-                if frames <= 4:
-                    sums[NEXT if frames == 1 else SOON, y, x] = brightness
+        for first in range(0, width, LANES):
+            x = lanes_from(first, width)
+            own, other = gather(here, (y, 0, 0), x, 4), gather(there, (y, 0, 0), x, 4)
+            dx, dy = gather(flow, (y, 0, 0), x, 2)
+            shown = (min(own[3], other[3]) > 0) & is_inside(x + dx, y + dy, height, width)
+            way = abs(dx - moved[0]) + abs(dy - moved[1]) + DRIFT * frames
+            share = min(other[3], FAR) * min(way, FAR) * FAR**-2
+            brightness = (own[0] - other[0] + own[1] - other[1] + own[2] - other[2]) / 3
+            for c in range(NEXT if frames > 4 else SOON + 1):
+                new = old = gather(sums, (c, y, 0), x, 1)[0]
+                if c <= WEIGHT:
+                    new = old + (share * share if c == WEIGHT else share * share * (own[c] - other[c]))
+                elif c <= BRIGHTER:
+                    new = min(old, brightness) if c == DARKER else max(old, brightness)
+                elif (c == NEXT) == (frames == 1):
+                    new = brightness
+                store_from(sums[c, y], first, where(shown, new, old))

@@ -3,7 +3,7 @@
 import numpy as np
 
 from vidinpaint.numerics.morphology import centre_of_mass
-from vidinpaint.numerics.resampling import shifted
+from vidinpaint.numerics.threads import shared_out
 
 
 def centres_of(masks: np.ndarray) -> np.ndarray:
@@ -21,12 +21,24 @@ def along_object(values: np.ndarray, centres: np.ndarray, decay: float) -> np.nd
 
     Beyond the picture and the frames, all is 0.
     """
-    total, places, shape = -values, np.rint(centres), values.shape[-2:]
-    for order in (range(len(values)), range(len(values))[::-1]):
-        running, before = np.zeros_like(values[0]), order[0]
-        for t in order:
-            moved = [shifted(plane, places[before] - places[t], shape[::-1]) for plane in running.reshape(-1, *shape)]
-            running, before = values[t] + np.float32(decay) * np.reshape(moved, running.shape), t
-            total[t] += running
+    planes, places = values.reshape(len(values), -1, *values.shape[-2:]), np.rint(centres).astype(int)
+    total = np.empty_like(planes)
+    shared_out(lambda k: _average(planes[:, k], places, decay, total[:, k]), range(planes.shape[1]))
+    return total.reshape(values.shape)
+
+
+def _average(values: np.ndarray, places: np.ndarray, decay: float, total: np.ndarray) -> None:
+    """Write those of one plane, float32 (T, h, w), into the total; places int (T, 2)."""
+    np.negative(values, out=total)
+    for way in 1, -1:
+        running, steps = np.zeros_like(values[0]), np.diff(places[::way], axis=0, prepend=places[::way][:1])
+        for own, sums, (across, down) in zip(values[::way], total[::way], steps.tolist()):
+            before, running = running, own.copy()
+            running[_overlap(down), _overlap(across)] += decay * before[_overlap(-down), _overlap(-across)]
+            sums += running
     total *= (1 - decay) / (1 + decay)
-    return total
+
+
+def _overlap(shift: int) -> slice:
+    """The part of a line that another one covers, which is shifted by so many pixels."""
+    return slice(shift, None) if shift >= 0 else slice(shift)

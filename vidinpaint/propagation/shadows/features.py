@@ -12,7 +12,7 @@ import numpy as np
 from vidinpaint.numerics.channels import channel_mean, lengths
 from vidinpaint.numerics.lower_parts import HALF, QUARTER, lower_parts
 from vidinpaint.numerics.resampling import block_means
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.threads import in_threads, stacked
 from vidinpaint.propagation.shadows.along_ground import BRIGHTER, COLOUR, DARKER, NEXT, SOON, WEIGHT, along_ground
 from vidinpaint.propagation.shadows.along_object import along_object, centres_of
 
@@ -35,11 +35,11 @@ class ShadowFeatures:
 
     def __init__(self, frames: np.ndarray, masks: np.ndarray, flows: Sequence[np.ndarray]) -> None:
         self.centres, self._forward = centres_of(masks) / BLOCK, flows[0]
-        self._pictures = pictures = np.stack(in_threads(lambda one: _picture(*one), zip(frames, masks)))
+        self._pictures = pictures = stacked(lambda one: _picture(*one), zip(frames, masks))
         self._ways = in_threads(
             lambda way: along_ground(pictures[::way], flows[way < 0][::way], self.centres[::way])[::way], (1, -1)
         )
-        self._lasting = along_object(np.stack(in_threads(self._to_average, range(len(masks)))), self.centres, DECAY)
+        self._lasting = along_object(stacked(self._to_average, range(len(masks))), self.centres, DECAY)
 
     @property
     def uncovered(self) -> np.ndarray:

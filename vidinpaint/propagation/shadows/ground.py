@@ -10,7 +10,7 @@ from vidinpaint.flow.parallax import add_parallax
 from vidinpaint.numerics.laplace import interpolate_in_place
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.resampling import block_means
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.threads import stacked
 
 FLOW = MaskedDis(stride=5, rounds=3, full_size=0)
 """Coarse, and blind to the masks: beside a large object, other flow contradicts itself, and no ground is found."""
@@ -44,4 +44,4 @@ class Ground(NamedTuple):
             return block_means(plane, block) / np.float32(block)
 
         ways = (zip(self.planes[way], self.around[way], near[way:]) for way in (0, 1))
-        return [np.stack(in_threads(lambda pair: of_pair(*pair), way)) for way in ways]
+        return [stacked(lambda pair: of_pair(*pair), way) for way in ways]

@@ -8,7 +8,7 @@ from threading import get_ident
 
 import numpy as np
 
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.threads import stacked
 from vidinpaint.propagation.shadows.features import CHANNELS, OBJECT, ShadowFeatures
 from vidinpaint.weights.catalogue import SHADOWS
 from vidinpaint.weights.tiled_network import STRIDE, TiledNetwork
@@ -25,4 +25,4 @@ def shadow_probabilities(features: ShadowFeatures) -> np.ndarray:
         logits = network_of(get_ident())(np.moveaxis(padded, 0, 2))[above:, :, 0]
         return np.asarray((1 + np.tanh(logits / 2)) / 2 * (1 - planes[OBJECT]))
 
-    return np.stack(in_threads(of_frame, range(len(features.centres))))
+    return stacked(of_frame, range(len(features.centres)))

@@ -11,7 +11,7 @@ import numpy as np
 from vidinpaint.numerics.lower_parts import HALF, lower_parts
 from vidinpaint.numerics.morphology import dilate, parts_at
 from vidinpaint.numerics.resampling import repeated
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.threads import stacked
 from vidinpaint.propagation.shadows.along_object import along_object, centres_of
 from vidinpaint.propagation.shadows.features import BLOCK
 
@@ -34,8 +34,8 @@ def shadow_regions(probabilities: np.ndarray, masks: np.ndarray, ground_only: bo
     masks          bool (T, H, W), True = the object
     ground_only    whether a shadow must reach down beside its lower half
     """
-    stacked = np.array([(one, cv2.dilate(one, PLAY), np.ones_like(one)) for one in probabilities])
-    sums = along_object(stacked, centres_of(masks) / BLOCK, DECAY)
+    planes = stacked(lambda one: np.array([one, cv2.dilate(one, PLAY), np.ones_like(one)]), probabilities)
+    sums = along_object(planes, centres_of(masks) / BLOCK, DECAY)
     usual, nearby = sums[:, 0] / sums[:, 2], sums[:, 1] / sums[:, 2]
     is_sure = nearby.max((1, 2)) > SURE
 
@@ -52,7 +52,7 @@ def shadow_regions(probabilities: np.ndarray, masks: np.ndarray, ground_only: bo
         shadow = parts_at(shadow, possible & _closed(mask | shadow, BREAK))
         return dilate(_closed(mask | shadow, GAP) & ~mask & dilate(shadow, len(GAP)), PENUMBRA)
 
-    return np.stack(in_threads(of_frame, range(len(masks))))
+    return stacked(of_frame, range(len(masks)))
 
 
 def _closed(region: np.ndarray, gap: np.ndarray) -> np.ndarray:

@@ -13,7 +13,7 @@ from vidinpaint.core.window import Box
 from vidinpaint.numerics.channels import channel_max, channel_mean, channel_min
 from vidinpaint.numerics.lower_parts import QUARTER, lower_parts
 from vidinpaint.numerics.morphology import bounding_box, dilate, parts_at
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.threads import stacked
 from vidinpaint.propagation.shadows.along_object import along_object, centres_of
 
 THICKEST = np.ones((13, 1), np.uint8)  # what is darker than the pixels above and below it must fit into this
@@ -36,7 +36,7 @@ def shadow_stubs(frames: np.ndarray, masks: np.ndarray, seen: np.ndarray, reach:
     seen    bool (T, H, W): where other frames show the ground, and have decided already
     reach   pixels from the masks within which a shadow ends
     """
-    stubs = np.stack(in_threads(lambda one: _stubs(*one, reach), zip(frames, masks, seen)))
+    stubs = stacked(lambda one: _stubs(*one, reach), zip(frames, masks, seen))
     if np.count_nonzero(stubs.any((1, 2))) < MIN_FRAMES * np.count_nonzero(masks.any((1, 2))):
         return np.zeros_like(masks)
     # One that is missed in a frame would be a source for all others.

@@ -97,6 +97,12 @@ def small_rgb(clip: Clip, t: int, size: tuple[int, int]) -> np.ndarray:
     return _merged_rgb([cv2.resize(one, size, interpolation=cv2.INTER_AREA).astype(np.float32) for one in planes], clip)
 
 
+def small_mask(clip: Clip, mask: np.ndarray, size: tuple[int, int]) -> np.ndarray:
+    """bool (h, w): the pixels of `small_rgb` that hold anything of what is under a mask bool (H, W)."""
+    hidden = ~_known_samples(clip.planes[clip.format.colour_planes - 1].shape[1:], clip.format, mask)
+    return np.asarray(cv2.resize(hidden.astype(np.float32), size, interpolation=cv2.INTER_AREA) > 0)
+
+
 def _merged_rgb(codes: list[np.ndarray], clip: Clip) -> np.ndarray:
     """float32 (h, w, 3) RGB in [0, 1] of the codes of a clip's colour planes, float32 (h, w) each."""
     merged = cv2.merge(codes * 3 if clip.format.kind == "grey" else codes)

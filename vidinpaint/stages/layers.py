@@ -18,9 +18,9 @@ from vidinpaint.numerics.resampling import block_any
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.overlays.of_clip import Overlays
 from vidinpaint.planning.timeline import Timeline
-from vidinpaint.propagation.layers.find import EVERY, find_layers
+from vidinpaint.propagation.layers.find import find_layers
 from vidinpaint.propagation.layers.layer import Layer
-from vidinpaint.propagation.layers.scene import LINES, Scene
+from vidinpaint.propagation.layers.scene import EVERY, LINES, Scene
 from vidinpaint.propagation.thin_parts import are_strokes
 from vidinpaint.stages.overlays import CropOverlays
 from vidinpaint.stages.shadow_search import Shadows

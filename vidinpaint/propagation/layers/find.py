@@ -19,12 +19,11 @@ from vidinpaint.propagation.layers.following import Track, follow
 from vidinpaint.propagation.layers.layer import Layer
 from vidinpaint.propagation.layers.outline import outline_of
 from vidinpaint.propagation.layers.path import path_of
-from vidinpaint.propagation.layers.plausibility import MIN_MATCHES, is_sound, is_whole, passes_behind, travels
+from vidinpaint.propagation.layers.plausibility import MIN_MATCHES, is_sound, is_whole, passes_behind, stands, travels
 from vidinpaint.propagation.layers.scene import Scene
 from vidinpaint.propagation.layers.sightings import sightings
 from vidinpaint.propagation.layers.silhouettes import silhouettes_of
 
-EVERY = 5  # frames between those in which things are looked for
 MOST_WASTED = 2.0  # matches that lead to no layer, per frame of the scene: restless scenes have no end of sightings
 SAME = 0.4  # share of the points of a thing that lie on another
 
@@ -36,7 +35,7 @@ def find_layers(scene: Scene) -> list[Layer]:
 
 
 def _layers(scene: Scene) -> Iterator[Layer]:
-    found = chain(*in_threads(lambda t: sightings(scene, t), range(1, len(scene) - 1, EVERY)))
+    found = chain(*in_threads(lambda t: sightings(scene, t), scene.searched))
     (tried, taken), wasted = np.zeros((2, *scene.masks.shape), bool), 0
     for sighting in sorted(found, key=lambda one: -one.worth):
         if wasted > MOST_WASTED * len(scene):
@@ -63,7 +62,7 @@ def _mark(track: Track, tried: np.ndarray) -> None:
 
 def _layer(track: Track, scene: Scene) -> Layer | None:
     """The quick questions come first."""
-    if not (is_sound(track) and passes_behind(track, scene)):
+    if not (is_sound(track) and passes_behind(track, scene)) or stands(path_of(track, scene, rough=True)):
         return None
     path = path_of(track, scene)
     if not (travels(path, scene) and (outline := outline_of(track, path, scene))):

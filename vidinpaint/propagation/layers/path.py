@@ -53,10 +53,10 @@ def rough_poses(track: Track, frames: range) -> dict[int, np.ndarray]:
     return dict(zip(frames, _smoothed(track, frames)))
 
 
-def path_of(track: Track, scene: Scene) -> Path:
-    """Of a track with at least two matches."""
+def path_of(track: Track, scene: Scene, rough: bool = False) -> Path:
+    """Of a track with at least two matches; rough: see `Scene.ground`."""
     frames = with_coasting(track, scene)
-    ground = scene.ground(frames)
+    ground = scene.ground(frames, rough)
     return Path(frames, _smoothed(track, frames, _carried(_smoothed(track, frames), ground)), ground)
 
 

@@ -23,6 +23,7 @@ MAX_LINGERING = 0.7  # mean hidden share over the largest: what stays behind a m
 CLEAR, CLEAR_FRAMES = 0.1, 4  # hidden share in so many frames where a track ends, or the thing would vanish at once
 MASK_SPEED, MAX_SUDDEN = 16, 0.3  # pixels per frame, and the share of a thing that a mask may cover beyond these
 MIN_TRAVEL, MIN_SHARE = 1.0, 0.5  # pixels per frame over the ground, and share of the ground's own speed
+ROUGHLY = 0.7  # of these, which a rough path must have
 MIN_ERRORS = 3.0  # times `Scene.ground_error`: 7 or more for what passed, .6 for a man who stood below a drone
 MIN_FILLED = 0.19  # share of the outline that differs from the ground
 AROUND = 3  # pixels of a thing in which no mask may travel with it, as one on a number plate would
@@ -55,6 +56,11 @@ def passes_behind(track: Track, scene: Scene) -> bool:
         return False
     jumps = [(t, u) for pair in pairwise(poses) for t, u in (pair, pair[::-1]) if hidden[t] - hidden[u] > MAX_SUDDEN]
     return all(hidden[t] - track.share_in(dilate(scene.masks[u], MASK_SPEED), poses[t]) <= MAX_SUDDEN for t, u in jumps)
+
+
+def stands(rough: Path) -> bool:
+    """Whether even a rough path tells that it never `travels`: most sightings of a moving camera are just near."""
+    return rough.speed < ROUGHLY * max(MIN_TRAVEL, MIN_SHARE * rough.ground_speed)
 
 
 def travels(path: Path, scene: Scene) -> bool:

@@ -18,6 +18,7 @@ SIGMA = 0.8  # pixels of blur, so that a thing is recognised a little out of pla
 STEP = 2  # pixels between the samples of flow
 TO_PIXELS = from_blocks(STEP)
 TO_SAMPLES = np.linalg.inv(TO_PIXELS)
+EVERY = 5  # frames between those in which things are looked for
 GRID, MIN_SAMPLES = 6, 12  # samples between those that give the ground's motion, and how many it takes
 FLOW = MaskedDis(finest=0, stride=4, rounds=3)
 
@@ -37,6 +38,11 @@ class Scene:
 
     def __len__(self) -> int:
         return len(self.masks)
+
+    @property
+    def searched(self) -> range:
+        """The frames in which things are looked for."""
+        return range(1, len(self) - 1, EVERY)
 
     def frame(self, t: int) -> np.ndarray:
         """uint8 (H, W, 3), blurred a little."""
@@ -62,10 +68,14 @@ class Scene:
         flow, ground = self.motion(t)
         return STEP * float(np.median(lengths(flow - ground_flow(ground, flow.shape[:2]))))
 
-    def ground(self, frames: range) -> np.ndarray:
-        """float64 (N, 3, 3): the maps of the ground from the first of some consecutive frames to each."""
+    def ground(self, frames: range, rough: bool = False) -> np.ndarray:
+        """float64 (N, 3, 3): the maps of the ground from the first of some consecutive frames to each.
+
+        rough  whether each frame moves like the nearest `searched` one, whose flow is known. Default: False
+        """
+        measured = [min(self.searched, key=lambda other: abs(other - t)) if rough else t for t in frames[:-1]]
         maps = [np.eye(3)]
-        for _, step in in_threads(self.motion, frames[:-1]):
+        for _, step in in_threads(self.motion, measured):
             maps.append(step @ maps[-1])
         return np.array(maps)
 

@@ -8,7 +8,7 @@ import numpy as np
 from vidinpaint.numerics.affine import seen_through
 from vidinpaint.numerics.channels import channel_max
 from vidinpaint.numerics.morphology import dilate, parts_at
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.threads import stacked
 from vidinpaint.propagation.layers.outline import Outline
 from vidinpaint.propagation.layers.path import Path
 from vidinpaint.propagation.layers.scene import Scene
@@ -40,7 +40,7 @@ def silhouettes_of(outline: Outline, path: Path, scene: Scene) -> Silhouettes:
     frames = scene.visible[path.frames.start : path.frames.stop]
     clear = [frame & ~seen_through(pose, outer, frame.shape) for frame, pose in zip(frames, np.linalg.inv(poses))]
     visible = np.stack([seen_through(pose, frame, outer.shape) for frame, pose in zip(frames, poses)])
-    differences = np.stack(in_threads(lambda n: _difference(n, outline, path, scene, clear), range(len(poses))))
+    differences = stacked(lambda n: _difference(n, outline, path, scene, clear), range(len(poses)))
     known = visible & (differences != NOT_FOUND)
     differing = known & (differences > DIFFERENT)
     share = (differing.sum(0) + inner) / (known.sum(0) + 1)

@@ -115,13 +115,6 @@ class FlowPair:
             motion *= np.float32(step)
         return replace(self, step=self.step * step, with_passing=self.with_passing and self.with_passing.scaled(step))
 
-    def halved(self) -> "FlowPair":
-        """The flow of frames of half the size, rounded up; without `passing`."""
-        every = 2 if self.step == 1 else 1
-        forward, backward = (sampled_flow(flow, every) / 2 for flow in (self.forward, self.backward))
-        errors = self.forward_error[:, ::every, ::every], self.backward_error[:, ::every, ::every]
-        return FlowPair(forward, backward, *errors, self.static, max(1, self.step // 2))
-
     def placed(self, box: Box, height: int, width: int) -> "FlowPair":
         """The flow in a frame of height x width samples of which this is the box; around it nothing may be followed."""
         if self.forward.shape[1:3] == (height, width):

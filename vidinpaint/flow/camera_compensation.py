@@ -17,7 +17,7 @@ from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.median import median
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.resampling import warped
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.threads import in_threads, stacked
 
 MAX_DISAGREEING = 0.4  # share of the known pixels around the masks on which the two directions may disagree
 AROUND = 24  # pixels from the masks
@@ -48,24 +48,21 @@ def compensate_camera(
     pairs = np.flatnonzero(doubtful & (np.abs(camera).max(1) > MIN_MOTION))
     if not len(pairs):
         return
+    twice = [(pair + later, later * camera[pair]) for pair in pairs for later in (0, 1)]
     moved, moved_masks = (
-        np.stack([one for pair in pairs for one in (each[pair], _shifted(each[pair + 1], camera[pair]))])
-        for each in (frames, masks)
+        stacked(lambda one: _shifted(*one), ((each[t], shift) for t, shift in twice)) for each in (frames, masks)
     )
-    wanted = np.arange(len(moved) - 1) % 2 == 0
-    ahead, behind = (flow[wanted] for flow in method.estimate_around(moved, moved_masks, wanted))
-    behind = np.stack([_shifted(flow, -camera[pair]) for flow, pair in zip(behind, pairs)])
-    ahead += camera[pairs, None, None].astype(np.float32)
-    behind -= camera[pairs, None, None].astype(np.float32)
-    agreed_now = known[pairs] & (forward_backward_error(ahead, behind, every=GRID) <= 1)
+    aheads, behinds = method.estimate_around(moved, moved_masks, np.arange(len(moved) - 1) % 2 == 0)
 
-    def choose(k: int) -> None:
-        pair = pairs[k]
+    def choose(pair: int, ahead: np.ndarray, behind: np.ndarray) -> None:
+        shift = camera[pair].astype(np.float32)
+        ahead, behind = ahead + shift, _shifted(behind, -camera[pair]) - shift
+        agreed_now = known[pair] & (forward_backward_error(ahead[None], behind[None], every=GRID)[0] <= 1)
         two = frames[pair], push_pull(frames[pair + 1], ~masks[pair + 1]), known[pair]
-        if _cost(*two, ahead[k], agreed_now[k]) < MAX_COST_RATIO * _cost(*two, forward[pair], agreed[pair]):
-            forward[pair], backward[pair] = ahead[k], behind[k]
+        if _cost(*two, ahead, agreed_now) < MAX_COST_RATIO * _cost(*two, forward[pair], agreed[pair]):
+            forward[pair], backward[pair] = ahead, behind
 
-    in_threads(choose, range(len(pairs)))
+    in_threads(lambda one: choose(*one), zip(pairs.tolist(), aheads[::2], behinds[::2]))
 
 
 def _share(chosen: np.ndarray, known: np.ndarray) -> np.ndarray:
@@ -102,4 +99,4 @@ def _shifted(picture: np.ndarray, shift: np.ndarray) -> np.ndarray:
     height, width = picture.shape[:2]
     rows = np.clip(np.arange(height) + shift[1], 0, height - 1)
     columns = np.clip(np.arange(width) + shift[0], 0, width - 1)
-    return np.asarray(picture.take(rows, 0).take(columns, 1))
+    return np.asarray(picture.take(rows, 0).take(columns, 1)) if shift.any() else picture

@@ -12,7 +12,7 @@ from vidinpaint.flow.ground_places import aligned, ground_places
 from vidinpaint.flow.transients import transients
 from vidinpaint.numerics.channels import channel_max, lengths
 from vidinpaint.numerics.morphology import areas, dilate, distance_outside
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.threads import in_threads, stacked
 
 STAY, MIN_STAYING = 12, 0.4  # frames, and the share of a mask that still hides the same ground after them
 MIN_STANDING = 0.75  # the same of an object; behind one that goes on, one flow was better in five of six cases
@@ -58,7 +58,7 @@ def disturbed_region(
     if not stays or not (outlined or camera_speed(plane) <= MAX_CAMERA):
         return None
     things = transients(frames, masks, places)
-    around = np.stack(in_threads(lambda t: _around(things[t], _any_near(masks, t, RECENT)), range(len(masks))))
+    around = stacked(lambda t: _around(things[t], _any_near(masks, t, RECENT)), range(len(masks)))
     region = np.stack([_any_near(around, t, LASTING) for t in range(len(masks))])
     region &= dilate(np.logical_or.reduce(masks), NEAR)
     shares = disturbed_shares(region, masks)[masks.any((1, 2))]

@@ -7,8 +7,10 @@ incomplete blocks are completed by repeating the edge.
 
 import numpy as np
 
+from vidinpaint.core.flow_pair import FlowPair, sampled_flow
 from vidinpaint.numerics.kernels import kernel, read_only, run_in_ranges
 from vidinpaint.numerics.simd import filled, load, store
+from vidinpaint.numerics.threads import frame_by_frame
 
 MIN_KNOWN = 0.5  # share of the pixels of a block
 LONGEST = 960  # pixels: the motion of frames with a longer side is estimated on downscaled frames
@@ -44,6 +46,18 @@ def downscaled(frames: np.ndarray, masks: np.ndarray, steps: int) -> tuple[np.nd
     means, unknown = np.empty((*shape, 3), np.float32), np.empty(shape, bool)
     run_in_ranges(_average, len(masks), read_only(frames), read_only(masks), side, means, unknown)
     return means, unknown
+
+
+def halved_flow(flow: FlowPair) -> FlowPair:
+    """The flow of two or more frames of half the size, rounded up; without `passing`."""
+    every = 2 if flow.step == 1 else 1
+
+    def of_pair(motion: np.ndarray, error: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
+        return sampled_flow(motion, every) / 2, error[:, ::every, ::every]
+
+    forward, forward_error = frame_by_frame(of_pair, flow.forward, flow.forward_error)
+    backward, backward_error = frame_by_frame(of_pair, flow.backward, flow.backward_error)
+    return FlowPair(forward, backward, forward_error, backward_error, flow.static, max(1, flow.step // 2))
 
 
 @kernel

@@ -29,7 +29,7 @@ from vidinpaint.flow.unreliable_flow import NEAR, unreliable_flow
 from vidinpaint.numerics.channels import lengths
 from vidinpaint.numerics.laplace import interpolate_in_place
 from vidinpaint.numerics.morphology import dilate
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.threads import in_threads, stacked
 
 Guess = Callable[[np.ndarray, np.ndarray, np.ndarray, np.ndarray], np.ndarray]  # see `LearnedCompletion`
 MIN_MOTION = 0.05  # pixels per frame: less counts as no motion while the camera rests
@@ -131,7 +131,7 @@ def _by_trajectories(
 ) -> FlowPair:
     """The flow after `under_mask`."""
     forward, backward, still = around
-    ahead, behind = under_mask(forward, backward, masks, np.stack(in_threads(_grey_levels, frames)), guess)
+    ahead, behind = under_mask(forward, backward, masks, stacked(_grey_levels, frames), guess)
     ahead[still] = behind[still] = 0
     if inertia:
         add_inertia(ahead, behind, masks, still)

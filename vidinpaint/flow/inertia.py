@@ -18,7 +18,7 @@ from vidinpaint.flow.planar import planar_part
 from vidinpaint.numerics.channels import lengths
 from vidinpaint.numerics.kernels import kernel
 from vidinpaint.numerics.local_mean import local_mean
-from vidinpaint.numerics.morphology import distance_outside
+from vidinpaint.numerics.morphology import bounding_box, distance_outside
 from vidinpaint.numerics.resampling import block_means, warped
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.numerics.warping import around
@@ -157,7 +157,10 @@ def _correct(flow: np.ndarray, guess: _Guess, *others: _Estimate) -> None:
 
 def add_in_blocks(flow: np.ndarray, change: np.ndarray, side: int = BLOCK) -> None:
     """Add the change of each block of side x side pixels, float32 (h, w, 2), to a field (H, W, 2); bilinear."""
-    flow += cv2.resize(change, None, fx=side, fy=side)[: flow.shape[0], : flow.shape[1]]
+    if box := bounding_box(lengths(change) > 0):
+        box = box.expanded(1, 1, *change.shape[1::-1])
+        part = flow[side * box.y :, side * box.x :][: side * box.height, : side * box.width]
+        part += cv2.resize(change[box.slices], None, fx=side, fy=side)[: part.shape[0], : part.shape[1]]
 
 
 @kernel

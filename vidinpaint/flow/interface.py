@@ -7,7 +7,7 @@ import numpy as np
 
 from vidinpaint.core.settings import Settings
 from vidinpaint.numerics.laplace import push_pull
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.threads import stacked
 
 
 class FlowMethod(Settings, ABC):
@@ -31,7 +31,7 @@ class FlowMethod(Settings, ABC):
 
         The flow is right only beside the masks. By default it is estimated with the masks inpainted roughly.
         """
-        return self.estimate(np.stack(in_threads(lambda t: push_pull(frames[t], ~masks[t]), range(len(masks)))), wanted)
+        return self.estimate(stacked(lambda t: push_pull(frames[t], ~masks[t]), range(len(masks))), wanted)
 
     def improve(self, frames: np.ndarray, forward: np.ndarray, backward: np.ndarray, wanted: np.ndarray) -> None:
         """As `estimate`, from a guess of both flows, which is changed in place. By default the guess is not used."""

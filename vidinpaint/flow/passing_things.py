@@ -15,7 +15,7 @@ from vidinpaint.flow.own_motion import own_speed
 from vidinpaint.numerics.channels import lengths, pixels_where
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.resampling import warped
-from vidinpaint.numerics.threads import frame_by_frame, in_threads
+from vidinpaint.numerics.threads import frame_by_frame, in_threads, stacked
 
 GRID = 2  # pixels between the samples that are followed
 MIN_MOTION, MIN_SHARE = 0.2, 0.25  # pixels per frame, and share of the plane's motion, by which something moves itself
@@ -44,7 +44,7 @@ def passing_things(
     to_go, gone = in_threads(lambda one: _way(*one), ((forward, ahead), (backward[::-1], behind[::-1])))
     way = np.maximum(to_go, gone[::-1])
     way[near] = 0
-    return np.stack(in_threads(lambda one: _things(*one), zip(moving, way, masks)))
+    return stacked(lambda one: _things(*one), zip(moving, way, masks))
 
 
 def _sampled_motion(flow: np.ndarray, background: np.ndarray, near: np.ndarray) -> tuple[np.ndarray, ...]:

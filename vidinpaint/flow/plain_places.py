@@ -7,7 +7,7 @@ beside it. Flow follows that, and both of its directions agree.
 import cv2
 import numpy as np
 
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.threads import stacked
 
 BLUR = 1.0  # pixels: sigma that takes the noise away
 AROUND = np.ones((5, 5), np.uint8)
@@ -17,7 +17,7 @@ MOST = 0.5  # of a frame; beyond it, what has texture is more likely a thing bef
 
 def plain_places(frames: np.ndarray, masks: np.ndarray) -> np.ndarray:
     """bool (T, H, W) of frames float32 (T, H, W, 3) RGB in [0, 1]; masks bool (T, H, W): pixels that are not read."""
-    return np.stack(in_threads(lambda one: _plain(*one), zip(frames, masks)))
+    return stacked(lambda one: _plain(*one), zip(frames, masks))
 
 
 def _plain(frame: np.ndarray, mask: np.ndarray) -> np.ndarray:

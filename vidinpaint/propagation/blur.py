@@ -26,7 +26,7 @@ def match_blur(pixels: np.ndarray, masks: np.ndarray, lines: int) -> None:
     """Smooth the masked pixels of blurred frames, in place; for the parameters see `blurriness`."""
     blurred, blocks = blurriness(pixels, masks, lines), [scale_of(lines)]
     if blurred.any():  # with the inpainted pixels, too: the only sharp thing may just be behind the mask
-        blurred *= blurriness(pixels, np.broadcast_to(False, masks.shape), lines).any(1, keepdims=True)
+        blurred *= blurriness(pixels, np.zeros(masks.shape, bool), lines).any(1, keepdims=True)
     while blocks[-1] > 1:
         blocks.append(-(-blocks[-1] // BAND))
 

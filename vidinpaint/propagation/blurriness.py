@@ -5,11 +5,12 @@ Source: Matsushita et al. 2005, Full-frame Video Stabilization, the relative blu
 
 import numpy as np
 
-from vidinpaint.numerics.threads import shared_out
+from vidinpaint.numerics.kernels import kernel, read_only, run_in_ranges
 
 LINES = 240  # of a frame; the distances below are pixels at that size
 DIRECTIONS = ((0, 1), (1, 0), (1, 1), (1, -1))  # (down, across)
 FAR, EVERY = 5, 3  # distance over which contrast is measured, which blur leaves; and between the places that count
+WAYS = (*DIRECTIONS, (FAR, 0), (0, FAR))
 SHARPEST = 0.85  # rank of the frame that the others are compared with, from the one with the least detail
 SHARP, BLURRED = 0.65, 0.45  # sharpness relative to it at which blurriness is 0 and 1
 TINY = np.float32(1e-4)
@@ -22,17 +23,9 @@ def blurriness(pixels: np.ndarray, masks: np.ndarray, lines: int) -> np.ndarray:
     masks   bool (T, H, W), True = does not count
     lines   pixels of the shorter side of a whole frame
     """
-    step = scale_of(lines)
-    green, masks = pixels[:, ::step, ::step, 1], masks[:, ::step, ::step]
-
-    def curvature(down: int, across: int) -> np.ndarray:
-        """Its root mean square in each frame."""
-        before, own, after = (_places(masks.shape, side * down, side * across) for side in (-1, 0, 1))
-        known = ~(masks[before] | masks[own] | masks[after])
-        squares = np.square(green[before] + green[after] - 2 * green[own]) * known
-        return np.asarray(np.sqrt(squares.sum((1, 2)) / np.maximum(known.sum((1, 2)), 1)) + TINY)
-
-    *fine, down, across = shared_out(lambda way: curvature(*way), [*DIRECTIONS, (FAR, 0), (0, FAR)])
+    sums = np.zeros((len(WAYS), 2, len(masks)))
+    run_in_ranges(_add_curvatures, len(masks), read_only(pixels), read_only(masks), scale_of(lines), sums)
+    *fine, down, across = np.sqrt(sums[:, 0] / np.maximum(sums[:, 1], 1)) + TINY
     both = np.stack([fine, fine / (down + across)])  # a fade lowers only the first, a large soft thing only the second
     model = np.argsort(sum(fine), kind="stable")[int(SHARPEST * len(masks))]
     sharpness = (both / both[..., model, None]).max(0).T
@@ -44,6 +37,19 @@ def scale_of(lines: int) -> int:
     return max(1, round(lines / LINES))
 
 
-def _places(shape: tuple[int, ...], down: int, across: int) -> tuple[slice, ...]:
-    rows, columns = (max(FAR, side - FAR) for side in shape[1:])
-    return np.s_[:, FAR + down : rows + down : EVERY, FAR + across : columns + across : EVERY]
+@kernel
+def _add_curvatures(start, stop, pixels, masks, step, sums):  # type: ignore[no-untyped-def]
+    """To sums (len(WAYS), 2, T): the squares of the second differences of green, and how many of them are known."""
+    for t in range(start, stop):
+        for y in range(FAR * step, masks.shape[1] - FAR * step, EVERY * step):
+            for way, (down, across) in enumerate(WAYS):
+                above, below, total, count = y - down * step, y + down * step, 0.0, 0
+                for x in range(FAR * step, masks.shape[2] - FAR * step, EVERY * step):
+                    left, own, right = np.uint64(x - across * step), np.uint64(x), np.uint64(x + across * step)
+                    if not (masks[t, above, left] | masks[t, y, own] | masks[t, below, right]):
+                        total += (
+                            pixels[t, above, left, 1] + pixels[t, below, right, 1] - 2 * pixels[t, y, own, 1]
+                        ) ** 2
+                        count += 1
+                sums[way, 0, t] += total
+                sums[way, 1, t] += count

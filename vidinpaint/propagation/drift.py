@@ -10,7 +10,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.core.flow_pair import FlowPair, sampled_flow
-from vidinpaint.flow.downscaling import downscaled
+from vidinpaint.flow.downscaling import downscaled, halved_flow
 from vidinpaint.flow.inertia import add_in_blocks
 from vidinpaint.flow.masked_dis import MaskedDis
 from vidinpaint.numerics.local_mean import local_mean
@@ -37,7 +37,7 @@ def correct_drift(frames: np.ndarray, masks: np.ndarray, flow: FlowPair) -> None
     small, hidden = downscaled(frames, masks, 1)
     matched = slice(EVERY // 2, None, EVERY)
     pixels = MaskPixels.of(hidden, matched)
-    candidates = find_candidates(small, hidden, pixels, pixels.index_map(hidden.shape), flow.halved(), LENIENT)
+    candidates = find_candidates(small, hidden, pixels, pixels.index_map(hidden.shape), halved_flow(flow), LENIENT)
     ahead, behind = (sampled_flow(each, CELL) / CELL for each in (flow.forward, flow.backward))
 
     def measure(t: int) -> tuple[int, np.ndarray]:

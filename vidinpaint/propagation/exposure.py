@@ -32,6 +32,7 @@ STEADY, STEADY_OVER_ALL = 1.5 / 255, 6 / 255
 DEADBAND = 1.5 / 255  # a frame that differs less, in dark and in bright parts, is left exactly as it is
 UNKNOWN_WEIGHT = 1e-3  # weight of "no change" where nothing can be measured
 DISAGREEMENT = 0.01  # residual of a measured change at which its weight is a half
+SAMPLED = 7  # pixels from one to the next that tells the tones
 ROUNDS = 5  # of reweighting
 
 
@@ -114,7 +115,6 @@ def match_exposure(small: Sequence[Thumbnail], motion: Motion) -> Levels:
     T = len(small)
     if _is_steady(small):
         return Levels.none(T)
-    tones = _tones(small)
     changes: dict[tuple[int, int], Change | None] = {}
     levels = Levels.none(T)
     for distance in DISTANCES:
@@ -123,7 +123,7 @@ def match_exposure(small: Sequence[Thumbnail], motion: Motion) -> Levels:
         changes.update(zip(pairs, found))
         if None not in changes.values() and not _is_certain(changes):
             return Levels.none(T)
-        levels = _to_reference(*_solve(T, changes), tones)
+        levels = _to_reference(*_solve(T, changes), _tones(small))
         if not len(levels.changed) and None not in changes.values():
             break  # neighbours do not differ: larger distances are not needed
     return _within_range(levels, small) if _is_certain(changes) else Levels.none(T)
@@ -167,9 +167,7 @@ def _to_reference(gain: np.ndarray, offset: np.ndarray, tones: np.ndarray) -> Le
 
 def _tones(small: Sequence[Thumbnail]) -> np.ndarray:
     """float64 (3, 3): dark, middle and bright colours of all known pixels; grey if there are none."""
-    known = np.concatenate(
-        [thumbnail.pixels.reshape(-1, 3).compress(thumbnail.known.ravel(), 0) for thumbnail in small]
-    )
+    known = np.concatenate([pixels_in(one.pixels, one.known)[::SAMPLED] for one in small])
     ranks = [int(share * len(known)) for share in (0.1, 0.5, 0.9)]
     return np.sort(known, 0)[ranks].astype(np.float64) if len(known) else np.full((3, 3), 0.5)
 

@@ -12,7 +12,7 @@ from vidinpaint.numerics.kernels import kernel, run_in_ranges
 from vidinpaint.numerics.median import median_of_known
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.same_view import View
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.threads import stacked
 
 SAMPLES = 21  # frames of which the typical picture is the median, spread over the window
 BLOCK = 9  # pixels averaged, so that grain cancels out
@@ -53,16 +53,19 @@ def resting_places(frames: np.ndarray, masks: np.ndarray) -> np.ndarray:
         return cv2.cvtColor(frames[t], cv2.COLOR_RGB2GRAY) * np.float32(255)
 
     samples = np.unique(np.linspace(0, len(frames) - 1, SAMPLES).astype(int))
-    typical = median_of_known(np.stack(in_threads(grey, samples)), masks[samples])
+    typical = median_of_known(stacked(grey, samples), masks[samples])
     shown, view = typical >= 0, View(typical, ~dilate(typical < 0, 1))
 
-    def of_frame(t: int) -> np.ndarray:
-        own, known = grey(t), shown & ~masks[t]
-        equal, shift = view.compared_with(own, known)
-        rests = equal >= MIN_EQUAL_SHARE and shift <= MAX_SHIFT
-        return _resting_in(own, known, typical) if rests else np.zeros_like(known)
+    def rests(own: np.ndarray, t: int) -> bool:
+        equal, shift = view.compared_with(own, shown & ~masks[t])
+        return equal >= MIN_EQUAL_SHARE and shift <= MAX_SHIFT
 
-    resting = np.stack(in_threads(of_frame, range(len(frames))))
+    def of_frame(t: int) -> np.ndarray:
+        return _resting_in(own, shown & ~masks[t], typical) if rests(own := grey(t), t) else np.zeros_like(shown)
+
+    if not any(rests(grey(t), t) for t in samples[::2]):  # then it hardly does in enough of the others
+        return np.zeros(masks.shape, bool)
+    resting = stacked(of_frame, range(len(frames)))
     resting &= np.count_nonzero(resting.any((1, 2))) > min(len(frames) // 2, LASTING)
     return resting
 

@@ -8,12 +8,12 @@ the mask.
 import numpy as np
 
 from vidinpaint.core.flow_pair import FlowPair
-from vidinpaint.flow.downscaling import downscaled
+from vidinpaint.flow.downscaling import downscaled, halved_flow
 from vidinpaint.numerics.channels import channel_mean, pixels_in
 from vidinpaint.numerics.local_mean import local_mean
 from vidinpaint.numerics.mask_pixels import MaskPixels
 from vidinpaint.numerics.morphology import dilate, parts_at
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.threads import stacked
 from vidinpaint.propagation.fuse import candidate_weights, fuse, has_any
 from vidinpaint.propagation.propagate import STRICT
 from vidinpaint.propagation.trace import find_candidates
@@ -32,14 +32,14 @@ def stained(pixels: np.ndarray, masks: np.ndarray, flow: FlowPair) -> np.ndarray
     small, covered = downscaled(pixels, masks, 1)
     hidden = dilate(covered, WIDTH // BLOCK)
     blocks = MaskPixels.of(hidden)  # also those under the masks: a trace ends early where it meets others
-    candidates = find_candidates(small, hidden, blocks, blocks.index_map(hidden.shape), flow.halved(), STRICT)
+    candidates = find_candidates(small, hidden, blocks, blocks.index_map(hidden.shape), halved_flow(flow), STRICT)
     weights = candidate_weights(candidates)
     change, found = np.zeros(hidden.shape, np.float32), np.zeros_like(hidden)
     change[hidden], found[hidden] = (
         channel_mean(fuse(candidates, weights) - pixels_in(small, hidden)),
         has_any(weights),
     )
-    return np.stack(in_threads(lambda one: _connected(*one), zip(masks, change, found & ~covered)))
+    return stacked(lambda one: _connected(*one), zip(masks, change, found & ~covered))
 
 
 def _connected(mask: np.ndarray, change: np.ndarray, found: np.ndarray) -> np.ndarray:

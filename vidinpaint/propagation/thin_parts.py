@@ -8,7 +8,7 @@ from math import ceil
 import numpy as np
 
 from vidinpaint.numerics.morphology import changed, dilate, distance_outside, parts_at
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.threads import stacked
 from vidinpaint.propagation.motion_choice import follows_object
 
 MAX_DEPTH = 0.04  # of the frame's height: more than half of a line of text whose letters touch
@@ -26,7 +26,7 @@ def thin_parts(masks: np.ndarray, height: int) -> np.ndarray:
         return np.asarray(left & ~parts_at(distance_outside(left) > MAX_DEPTH * height, left))
 
     new = changed(masks)
-    return np.stack(in_threads(thin, masks[new]))[np.cumsum(new) - 1]
+    return stacked(thin, masks[new])[np.cumsum(new) - 1]
 
 
 def are_strokes(masks: np.ndarray, height: int) -> bool:

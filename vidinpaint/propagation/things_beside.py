@@ -14,7 +14,7 @@ import numpy as np
 from vidinpaint.numerics.channels import channel_max
 from vidinpaint.numerics.median import median
 from vidinpaint.numerics.morphology import bounding_box, dilate, parts_at
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.threads import in_threads, stacked
 
 AVERAGED = 3  # pixels; size of the neighbourhoods that are compared
 MIN_DIFFERENCE, MIN_RATIO = 0.05, 4.0  # of the most different colour: at least, and relative to the median around
@@ -40,7 +40,7 @@ class ThingsBeside:
 
     def missed_parts(self) -> np.ndarray:
         """bool (T, H, W): a foot, a hand, a tail that touches the masks, without the masks."""
-        return np.stack(in_threads(_Things.missed_parts, self._of_frame))
+        return stacked(_Things.missed_parts, self._of_frame)
 
 
 def apart(things: np.ndarray, masks: np.ndarray) -> np.ndarray:

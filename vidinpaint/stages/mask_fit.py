@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from functools import cache
 from pathlib import Path
 from typing import ClassVar
 
@@ -11,7 +12,7 @@ from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box
 from vidinpaint.flow.dis import Dis
-from vidinpaint.masks.carrying import ReadGrey
+from vidinpaint.masks.carrying import ReadGrey, small
 from vidinpaint.masks.contact_shadow import end_in_shadow
 from vidinpaint.masks.fit import MaskFit
 from vidinpaint.masks.growing import grown
@@ -90,10 +91,21 @@ def _faults(masks: Masks, timeline: Timeline, grey: ReadGrey) -> MaskFit:
     def chosen(margin: int) -> list[int]:
         return _chosen(masks, [t for start, stop in timeline.shots for t in range(start + margin, stop - margin)])
 
+    for_jumps, for_lateness = chosen(1), chosen(MOST_LATE)
+
+    @cache
+    def pictures() -> dict[int, np.ndarray]:
+        """All in one pass: each step back would decode a whole group of pictures again."""
+        wanted = {*for_lateness, *(frame + step for frame in for_jumps for step in (-1, 0, 1))}
+        return {frame: small(grey(frame, frame + 1)[0]) for frame in sorted(wanted)}
+
+    def read(start: int, stop: int) -> np.ndarray:
+        return np.stack([pictures()[frame] for frame in range(start, stop)])
+
     return MaskFit(
         missing=missing_ranges(masks, timeline.shots),
-        unsteady=is_unsteady(masks, chosen(1), grey, Dis().between),
-        late=lateness(masks, chosen(MOST_LATE), grey),
+        unsteady=is_unsteady(masks, for_jumps, read, Dis().between),
+        late=lateness(masks, for_lateness, read),
     )
 
 

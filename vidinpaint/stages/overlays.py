@@ -18,6 +18,7 @@ from vidinpaint.core.window import Box, Window
 from vidinpaint.masks.masks import Masks
 from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.numerics.resampling import block_any
+from vidinpaint.numerics.threads import in_threads
 from vidinpaint.overlays.find import find_overlays
 from vidinpaint.overlays.matte import matte_of
 from vidinpaint.overlays.of_clip import Overlays
@@ -57,11 +58,9 @@ def _search(reader: Reader, masks: Masks, pts: np.ndarray, picture: Box, start: 
     """The overlays of the frames start:stop within the picture between black bars."""
     if sum(follows_object(masks.read(t, t + 2)) for t in range(start, stop - 1, TRIED)) < MOVING:
         return []
-    frames = (
-        _small(clip.frame(t), mask, picture)
-        for clip, of_clip in pieces(reader, masks, pts, start, stop)
-        for t, mask in enumerate(of_clip)
-    )
+    frames = []
+    for clip, of_clip in pieces(reader, masks, pts, start, stop):
+        frames += in_threads(lambda one: _small(*one, picture), zip(map(clip.frame, range(len(clip))), of_clip))
     greys, small_masks = map(np.stack, zip(*frames))
     sizes = greys.shape[:0:-1], (picture.width, picture.height)
     return [one.scaled(*sizes).moved(start, picture.x, picture.y) for one in find_overlays(greys, small_masks)]

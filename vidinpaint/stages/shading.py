@@ -13,7 +13,7 @@ from vidinpaint.core.window import Window
 from vidinpaint.inpainters.interface import inpaint_array
 from vidinpaint.inpainters.pde.coherence import Coherence
 from vidinpaint.numerics.resampling import block_any, block_means
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.threads import stacked
 from vidinpaint.propagation.exposure import Levels
 from vidinpaint.propagation.motion_choice import follows_object
 from vidinpaint.propagation.shading.estimate import estimate_shading
@@ -42,7 +42,7 @@ class MatchShading(Settings):
         if not self.on or follows_object(crop_mask) or are_strokes(crop_mask, clip.height // window.block):
             return overall_exposure
         block = max(1, round(min(clip.width, clip.height) / window.block / LINES))
-        small = np.stack(in_threads(partial(block_means, side=block), frames))
+        small = stacked(partial(block_means, side=block), frames)
         replace(overall_exposure, flat=None).level(small)  # vignetting is the same in all frames
         gains = estimate_shading(small, block_any(crop_mask, block), ALONG_LINES)
         return overall_exposure if gains is None else replace(overall_exposure, shading=Shading(gains, block))

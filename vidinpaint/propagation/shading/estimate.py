@@ -16,7 +16,7 @@ from vidinpaint.numerics.channels import channel_max, per_channel, pixels_where
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.local_mean import local_mean
 from vidinpaint.numerics.morphology import areas, dilate, parts_at
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.threads import in_threads, stacked
 from vidinpaint.propagation.shading.difference import DEEPEST, NOISE, Difference, difference, keeps_texture
 from vidinpaint.propagation.shading.gains import BLACK
 from vidinpaint.propagation.shading.ground import FINE, Ground, Logs
@@ -49,7 +49,7 @@ def estimate_shading(frames: np.ndarray, masks: np.ndarray, along_lines: Inpaint
     ground = Ground([logs(t) for t in np.unique(np.linspace(0, len(frames) - 1, SAMPLES).astype(int))])
     if not _light_passes(in_threads(of_frame, range(0, len(frames), EVERY)), masks[::EVERY]):
         return None
-    light = np.stack(in_threads(lambda t: _light(of_frame(t), masks[t], along_lines), range(len(frames))))
+    light = stacked(lambda t: _light(of_frame(t), masks[t], along_lines), range(len(frames)))
     before, after = light[:-2], light[2:]  # the median of three frames: an edge passes, and an error comes and goes
     np.clip(light[1:-1], np.minimum(before, after), np.maximum(before, after), out=light[1:-1])
     return np.asarray(np.exp(-light))

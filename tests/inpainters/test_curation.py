@@ -66,3 +66,9 @@ def test_no_fog_is_mixed_in_deep_in_a_large_mask() -> None:
     picture[:, 130:] *= 0.3
     mask[30:230, 30:230] = True
     assert np.abs(curated(picture, mask) - picture)[100:160, 100:160].max() < 0.01
+
+
+def test_a_dark_thing_that_is_dimmed_gets_no_bright_rim() -> None:
+    picture = np.full((H, W, 3), 0.7, np.float32)
+    picture[41:51, 46:56] = 0.05
+    assert curated(picture, MASK).max() < 0.75

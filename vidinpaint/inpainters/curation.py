@@ -17,6 +17,8 @@ CURATION = Weights("curation", "curation", "curation.onnx", "our small network: 
 HALF_DEPTH = 24  # pixels at which half of its change is made: deeper, lines are fog, and it would mix that in
 DETAIL_DEPTH = 16  # pixels from which on fine detail stays: it cannot know that there, and would blur it
 SPECK = 25  # pixels; smaller marks on a plain surface would each take up the change as a blotch
+NEARBY = np.ones((15, 15), np.uint8)
+"""No pixel becomes brighter or darker than all of these: the network gave a wall a bright rim beside a black cup."""
 PLAIN = 0.005  # contrast of a surface on which half of its change is made
 
 
@@ -31,7 +33,8 @@ def curated(inpainted: np.ndarray, mask: np.ndarray, lines: np.ndarray) -> np.nd
         region = box.expanded(MARGIN, MARGIN, *mask.shape[::-1]).slices
         patches, inside = np.ascontiguousarray(inpainted[region]), np.ascontiguousarray(mask[region])
         change = _limited(correction(CURATION, patches, lines[region], inside), patches, inside)
-        result[region][inside] = np.clip((patches + change)[inside], 0, 1)
+        darkest, brightest = cv2.erode(patches, NEARBY), cv2.dilate(patches, NEARBY)
+        result[region][inside] = np.clip(patches + change, darkest, brightest)[inside]
     return result
 
 

@@ -2,9 +2,9 @@
 
 from vidinpaint.core.graph import Graph
 from vidinpaint.stages.blur import MatchBlur
-from vidinpaint.stages.check import CheckBackground
+from vidinpaint.stages.check import Check
 from vidinpaint.stages.composite import Composite
-from vidinpaint.stages.crop import CropFrames
+from vidinpaint.stages.crop import CropFrames, CropMask
 from vidinpaint.stages.decode import Decode
 from vidinpaint.stages.detect import Detect
 from vidinpaint.stages.encode import Encode
@@ -18,10 +18,10 @@ from vidinpaint.stages.layers import CropLayers, DrawLayers, FindLayers
 from vidinpaint.stages.mask import OpenMasks, ReadMask
 from vidinpaint.stages.mask_fit import FitMasks, MeasureFit
 from vidinpaint.stages.original import KeepOriginal
-from vidinpaint.stages.overlays import CropMaskAndOverlays, CropOverlays, FindOverlays, RestoreOverlays
-from vidinpaint.stages.plan import MakePlanWithShadows
+from vidinpaint.stages.overlays import CropOverlays, FindOverlays, RestoreOverlays
+from vidinpaint.stages.plan import MakePlanWithBlocks
 from vidinpaint.stages.propagate import Propagate
-from vidinpaint.stages.reference_frames import CompleteWithoutShadows
+from vidinpaint.stages.reference_frames import CompleteReferenceFrames
 from vidinpaint.stages.replaced_surroundings import MeetSurroundings
 from vidinpaint.stages.resting import FindMoving, PropagateAtRest
 from vidinpaint.stages.scan import Scan
@@ -45,8 +45,8 @@ graph = Graph(
     overlays=FindOverlays(),
     shadow_search=ChooseShadows(),
     mask_boxes=MakeRoomForShadows(),
-    plan=MakePlanWithShadows(),
-    reference_frames=CompleteWithoutShadows(),
+    plan=MakePlanWithBlocks(),
+    reference_frames=CompleteReferenceFrames(),
     clip=Decode(),
     object_mask=ReadMask(),
     shadows=FindShadows(),
@@ -54,7 +54,7 @@ graph = Graph(
     layers=FindLayers(),
     overlaid=CropOverlays(),
     covered=CropLayers(),
-    crop_mask=CropMaskAndOverlays(),
+    crop_mask=CropMask(),
     frames=CropFrames(),
     overall_exposure=MatchExposureOnce(),
     exposure=MatchShading(),
@@ -72,7 +72,7 @@ graph = Graph(
     inpainted=MatchBlur(),
     with_grain=Finish(),
     finished=LiftShadow(),
-    checked=CheckBackground(),
+    checked=Check(),
     beginning=KeepBeginning(),
     composited=Composite(),
     joined=JoinWindows(),

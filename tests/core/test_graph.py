@@ -193,3 +193,17 @@ def test_what_differs_is_run_again_from_its_stage_on() -> None:
 def test_settings_that_were_listed_can_be_given_again() -> None:
     changed = graph().with_settings({"doubled": {"method": {"key": 1}}})
     assert graph().with_settings(changed.settings()).settings() == changed.settings()
+
+
+def test_a_value_with_a_default_may_be_missing_but_not_come_too_late() -> None:
+    @dataclass(frozen=True)
+    class Offset:
+        phase: ClassVar[Phase] = "read"
+
+        def __call__(self, window: int = 0, begun: int = 100) -> int:
+            return window + begun
+
+    assert Graph(sum=Offset()).run("read", {"window": 4}, no_watch)["sum"] == 104
+    assert Graph(begun=Start(), sum=Offset()).run("read", {"window": 4}, no_watch)["sum"] == 9
+    with pytest.raises(GraphError, match=r"'sum' can read.*'begun'"):
+        Graph(sum=Offset(), begun=Start())

@@ -16,7 +16,8 @@ as `name: ClassVar[str] = "decode"`; without one it is the name of the value. It
 
 The stages run in the order in which they are written down. A stage whose class has `needs = "gpu"` runs on
 workers that have one, where workers differ (`vidinpaint.execution.jobs.scheduler`). One with `changes = "frames"` may
-change that value in place: it gets a copy unless nothing else needs the value any more.
+change that value in place: it gets a copy unless nothing else needs the value any more. A parameter with a
+default keeps that in a pipeline which makes no such value.
 """
 
 import dataclasses
@@ -98,12 +99,12 @@ class Graph:
                 raise GraphError(f"stages in the order {', '.join(PHASES)}", actual, "Move it up.")
             latest = phase
             known = [*_inputs(phase), *previous]
-            for value in _reads(stage):
+            for value in self._reads(stage):
                 if value not in known:
                     raise GraphError(f"a value that {name!r} can read", repr(value), choose(value, known))
-            if _changes(stage) not in ("", *_reads(stage)):
+            if _changes(stage) not in ("", *self._reads(stage)):
                 actual = f"changes = {_changes(stage)!r}"
-                raise GraphError(f"a value that {name!r} reads", actual, choose(_changes(stage), _reads(stage)))
+                raise GraphError(f"a value that {name!r} reads", actual, choose(_changes(stage), self._reads(stage)))
             previous.append(name)
 
     def check_outputs(self) -> None:
@@ -133,7 +134,7 @@ class Graph:
 
     def reads(self, phase: Phase) -> list[str]:
         """The values that the stages of one phase read, sorted."""
-        return sorted({name for stage in self.stages.values() if stage.phase == phase for name in _reads(stage)})
+        return sorted({name for stage in self.stages.values() if stage.phase == phase for name in self._reads(stage)})
 
     def run(
         self,
@@ -157,7 +158,7 @@ class Graph:
             stage = self.stages[value]
             if value in known:
                 continue
-            arguments = {name: result[name] for name in _reads(stage)}
+            arguments = {name: result[name] for name in self._reads(stage)}
             for name in set() if keep else {*self._read_last_by(value)} - {*needed}:
                 del result[name]
             with watch(self.stage_name(value)):
@@ -177,13 +178,18 @@ class Graph:
         """The values of a stage's phase, made before it, that it or a later stage of the phase reads."""
         phase = self.by_name[name].phase
         later = self._made_from(name, phase)
-        return {read for value in later for read in _reads(self.stages[value])} & {*self.names(phase)} - {*later}
+        return {read for value in later for read in self._reads(self.stages[value])} & {*self.names(phase)} - {*later}
 
     def first_difference(self, other: "Graph", phase: Phase) -> str:
         """The first stage of a phase whose settings differ in another graph of the same stages; empty for none."""
         return next(
             (self.stage_name(value) for value in self.names(phase) if self.stages[value] != other.stages[value]), ""
         )
+
+    def _reads(self, stage: Stage) -> list[str]:
+        """The values that its parameters name; those with a default only if there is such a value."""
+        there, parameters = {*self.stages, *_inputs(len(PHASES) - 1)}, _parameters(type(stage).__call__)
+        return [one.name for one in parameters if one.default is one.empty or one.name in there]
 
     def _made_from(self, start: str, phase: Phase) -> list[str]:
         """The values made from the stage `start` on in a phase; by the whole phase where `start` is empty."""
@@ -193,9 +199,9 @@ class Graph:
     def _read_last_by(self, value: str) -> list[str]:
         """Values of its own phase that the stage of `value` reads, and no stage after it."""
         order = list(self.stages)
-        later = {read for other in order[order.index(value) + 1 :] for read in _reads(self.stages[other])}
+        later = {read for other in order[order.index(value) + 1 :] for read in self._reads(self.stages[other])}
         own = self.names(self.stages[value].phase)
-        return [read for read in _reads(self.stages[value]) if read in own and read not in later]
+        return [read for read in self._reads(self.stages[value]) if read in own and read not in later]
 
     def with_settings(self, tables: Mapping[str, Any]) -> "Graph":
         """A graph whose stages have the given settings: name of the stage -> field -> value.
@@ -248,13 +254,9 @@ def _changes(stage: Stage) -> str:
     return str(getattr(stage, "changes", ""))
 
 
-def _reads(stage: Stage) -> tuple[str, ...]:
-    return _parameters(type(stage).__call__)
-
-
 @lru_cache(256)
-def _parameters(method: Callable[..., Any]) -> tuple[str, ...]:
-    return tuple(name for name in inspect.signature(method).parameters if name != "self")
+def _parameters(method: Callable[..., Any]) -> tuple[inspect.Parameter, ...]:
+    return tuple(one for name, one in inspect.signature(method).parameters.items() if name != "self")
 
 
 def _configured(name: str, stage: Any, table: Mapping[str, Any]) -> Stage:

@@ -40,14 +40,10 @@ class Check(Settings):
     phase: ClassVar[Phase] = "compute"
 
     def __call__(
-        self, reader: Reader, clip: Clip, mask: np.ndarray, crop: Box, finished: Canvas, window: Window
-    ) -> CropCheck:
-        return self._check(reader, clip, mask, crop, finished, window)
-
-    def _check(
         self, reader: Reader, clip: Clip, mask: np.ndarray, crop: Box, finished: Canvas, window: Window,
         covered: np.ndarray | None = None,
     ) -> CropCheck:  # fmt: skip
+        """covered: layers and overlays. They are drawn later; until then they end at the mask, which is no seam."""
         owned, whole_mask = clip.cut(window.start, window.stop), mask[window.owned][:, *crop.slices]
         crop_mask = replaced = block_any(whole_mask, window.block)
         if covered is not None and covered.any():
@@ -66,26 +62,6 @@ class Check(Settings):
 
         checks = tuple(chain(*in_threads(part, range(0, len(owned), PART))))
         return judge(checks, self.tolerance, _place(whole_mask, crop, clip, reader.info.turn))
-
-
-@dataclass(frozen=True)
-class CheckBackground(Check):
-    """Compares the inpainted pixels of a crop with those around the mask, without the layers and overlays.
-
-    These are drawn later. Until then they end at the mask, which would count as a seam, and its inside as frozen.
-    """
-
-    def __call__(  # type: ignore[override]
-        self,
-        reader: Reader,
-        clip: Clip,
-        mask: np.ndarray,
-        covered: np.ndarray,
-        crop: Box,
-        finished: Canvas,
-        window: Window,
-    ) -> CropCheck:
-        return self._check(reader, clip, mask, crop, finished, window, covered)
 
 
 def _checks(clip: Clip, box: Box, block: int, masks: np.ndarray, finished: Canvas) -> list[FrameCheck]:

@@ -29,13 +29,16 @@ class CropMask(Settings):
     name: ClassVar[str] = "crop_mask"
     phase: ClassVar[Phase] = "compute"
 
-    def __call__(self, clip: Clip, mask: np.ndarray, crop: Box, window: Window) -> np.ndarray:
+    def __call__(
+        self, clip: Clip, mask: np.ndarray, crop: Box, window: Window, covered: np.ndarray | None = None
+    ) -> np.ndarray:
+        """covered: bool (T, h, w), layers and overlays in the crop; they are no background, and are added."""
         crop_mask = mask[:, *crop.slices]
         if self.fringe:
             measured = frames_to_measure(crop_mask)
             frames = [rgb_from_planes(clip.frame(t), crop)[0] for t in measured]
             crop_mask = dilate(crop_mask, fringe_width(frames, crop_mask[measured]))
-        return block_any(crop_mask, window.block)
+        return block_any(crop_mask if covered is None else crop_mask | covered, window.block)
 
 
 @dataclass(frozen=True)

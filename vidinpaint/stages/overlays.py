@@ -17,7 +17,6 @@ from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box, Window
 from vidinpaint.masks.masks import Masks
 from vidinpaint.numerics.morphology import bounding_box
-from vidinpaint.numerics.resampling import block_any
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.overlays.find import find_overlays
 from vidinpaint.overlays.matte import matte_of
@@ -25,7 +24,6 @@ from vidinpaint.overlays.of_clip import Overlays
 from vidinpaint.overlays.overlay import Overlay, covered_by
 from vidinpaint.planning.timeline import Timeline
 from vidinpaint.propagation.motion_choice import follows_object
-from vidinpaint.stages.crop import CropMask
 from vidinpaint.stages.shadow_search import Shadows
 from vidinpaint.stages.wider_view import pieces
 from vidinpaint.video.pixels.colour import composite_into_planes, rgb_from_planes
@@ -85,16 +83,6 @@ class CropOverlays:
         frames = window.read_start, window.read_stop
         covered = covered_by(overlays.between(*frames), *frames, crop)
         return covered if shadows.covered is None else covered | shadows.covered[:, *crop.slices]
-
-
-@dataclass(frozen=True)
-class CropMaskAndOverlays(CropMask):
-    """Cuts out the mask of a crop, with the pixels that its colours have mixed with, and those of overlays."""
-
-    def __call__(  # type: ignore[override]
-        self, clip: Clip, mask: np.ndarray, covered: np.ndarray, crop: Box, window: Window
-    ) -> np.ndarray:
-        return np.asarray(super().__call__(clip, mask, crop, window) | block_any(covered, window.block))
 
 
 @dataclass(frozen=True)

@@ -38,17 +38,20 @@ class MakePlan(WindowSettings):
         return {} if self.memory else {"memory": window_memory(machine_memory()), "automatic": True}
 
     def __call__(
-        self, reader: Reader, masks: Masks, timeline: Timeline, closed_groups: ClosedGroups | None = None
+        self,
+        reader: Reader,
+        masks: Masks,
+        timeline: Timeline,
+        closed_groups: ClosedGroups | None = None,
+        mask_boxes: MaskBoxes | None = None,
     ) -> Plan:
-        """With the closed groups of the source: those in which nothing is masked are copied, and get no window."""
-        return self._plan(reader, masks, masks, timeline, closed_groups)
+        """With the closed groups of the source: those in which nothing is masked are copied, and get no window.
 
-    def _plan(
-        self, reader: Reader, masks: Masks, boxes: MaskBoxes, timeline: Timeline, closed_groups: ClosedGroups | None
-    ) -> Plan:
+        mask_boxes  of the masks with their shadows, which the crops must hold. Default: those of the masks
+        """
         fitted = self.fitted()
         notes = () if fitted == self else (_note(fitted.memory, self.memory),)
-        windows = fitted.windows(reader, masks, boxes, timeline, timeline.shots)
+        windows = fitted.windows(reader, masks, mask_boxes, timeline, timeline.shots)
         if closed_groups is None or not np.array_equal(closed_groups.pts, timeline.pts):
             return Plan(timeline.pts, timeline.time_base, timeline.shots, windows, notes=notes)
         copied = frames_without_masks(closed_groups, masks)
@@ -61,15 +64,14 @@ class MakePlan(WindowSettings):
         return replace(self, memory=affordable_memory(self.memory, free_memory())) if self.automatic else self
 
     def windows(
-        self, reader: Reader, masks: Masks, boxes: MaskBoxes, timeline: Timeline, shots: Sequence[tuple[int, int]]
+        self, reader: Reader, masks: Masks, room: MaskBoxes | None, timeline: Timeline, shots: Sequence[tuple[int, int]]
     ) -> tuple[Window, ...]:
-        """The windows of some shots, or of parts of them, given as half-open ranges; their crops hold the boxes."""
+        """The windows of some shots, or of parts of them, given as half-open ranges; room: see `make_windows`."""
         info = reader.info
         frame_bytes = info.format.frame_bytes(info.height, info.width)
         size = info.width, info.height
         frugal = self.automatic and downscaling_steps(*size, LONGEST) > 0
         thick = partial(self._are_thick, masks, info.height)
-        room = None if boxes is masks else boxes
         return make_windows(
             shots, masks, *size, frame_bytes, self, timeline.motion, timeline.picture, frugal, thick, room
         )
@@ -91,21 +93,6 @@ class MakePlanWithBlocks(MakePlan):
 
     def _are_thick(self, masks: Masks, height: int, index: int) -> bool:
         return self.blocks and not are_strokes(masks.read(index, index + 1), height)
-
-
-@dataclass(frozen=True)
-class MakePlanWithShadows(MakePlanWithBlocks):
-    """Divides the shots into windows, and the masked area with its shadows into crops; large ones may get blocks."""
-
-    def __call__(  # type: ignore[override]
-        self,
-        reader: Reader,
-        masks: Masks,
-        mask_boxes: MaskBoxes,
-        timeline: Timeline,
-        closed_groups: ClosedGroups | None = None,
-    ) -> Plan:
-        return self._plan(reader, masks, mask_boxes, timeline, closed_groups)
 
 
 def _note(memory: float, usual: float) -> str:

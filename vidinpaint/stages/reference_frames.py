@@ -72,12 +72,16 @@ class CompleteReferenceFrames(UsesInpainters):
         """See `UsesInpainters`; only inpainters for images."""
         return inpainter_classes(ImageInpainter)
 
-    def __call__(self, reader: Reader, mask_fit: MaskFit, masks: Masks, plan: Plan, shot: int) -> ReferenceSet:
-        return self._of_shot(reader, mask_fit, masks, plan, shot)
-
-    def _of_shot(
-        self, reader: Reader, mask_fit: MaskFit, masks: Masks, plan: Plan, shot: int, search: ShadowSearch | None = None
+    def __call__(
+        self,
+        reader: Reader,
+        mask_fit: MaskFit,
+        masks: Masks,
+        plan: Plan,
+        shot: int,
+        shadow_search: ShadowSearch | None = None,
     ) -> ReferenceSet:
+        """With a search, shadows are hidden, too: a window that takes the ground under one would get it back."""
         start, stop = plan.shots[shot]
 
         def read(steps: Steps) -> Sequence[ShotFrame]:
@@ -89,12 +93,12 @@ class CompleteReferenceFrames(UsesInpainters):
                 if mask_fit.follows:
                     found = steps("passing", partial(_passing, own_reader, masks, plan, shot), selected)
                     passing = [one for (one,) in found]
-            if search and search.is_on and stop - start > 1:
-                hidden = _with_shadows(search, reader, masks, plan, shot, selected, steps)
+            if shadow_search and shadow_search.is_on and stop - start > 1:
+                hidden = _with_shadows(shadow_search, reader, masks, plan, shot, selected, steps)
             else:
                 hidden = np.concatenate([masks.read(index, index + 1) for index in selected])
-            if search:
-                hidden = hidden | np.concatenate([search.overlays.covered(index, index + 1) for index in selected])
+            if shadow_search:
+                hidden = hidden | np.concatenate([shadow_search.overlays.covered(t, t + 1) for t in selected])
             frames = _shot_frames(clips, hidden, passing)
             return [*frames, *self._plate_frames(reader, plan, shot, frames[0])]
 
@@ -115,19 +119,6 @@ class CompleteReferenceFrames(UsesInpainters):
             plate_frame(plate, start - 1 - number, info.width, info.height, info.turn, noise)
             for number, plate in enumerate(plates)
         ]
-
-
-@dataclass(frozen=True)
-class CompleteWithoutShadows(CompleteReferenceFrames):
-    """Completes frames spread over a shot, without the object's shadows: first from each other, then with an inpainter.
-
-    A window that takes the ground under a shadow from them would otherwise get that shadow back.
-    """
-
-    def __call__(  # type: ignore[override]
-        self, reader: Reader, mask_fit: MaskFit, masks: Masks, plan: Plan, shadow_search: ShadowSearch, shot: int
-    ) -> ReferenceSet:
-        return self._of_shot(reader, mask_fit, masks, plan, shot, shadow_search)
 
 
 def _with_shadows(

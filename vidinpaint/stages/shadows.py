@@ -74,13 +74,15 @@ class MakeRoomForShadows:
     name: ClassVar[str] = "shadow_room"
     phase: ClassVar[Phase] = "plan"
 
-    def __call__(self, reader: Reader, timeline: Timeline, masks: Masks, shadow_search: ShadowSearch) -> MaskBoxes:
+    def __call__(
+        self, reader: Reader, timeline: Timeline, masks: Masks, shadow_search: ShadowSearch
+    ) -> MaskBoxes | None:
         def search(start: int, stop: int) -> list[Box | None]:
             found = replace(shadow_search, tracked=False)(pieces(reader, masks, timeline.pts, start, stop))
             return [bounding_box(found.beside(t, masks.read(t, t + 1)).mask[0]) for t in range(start, stop)]
 
         size = reader.info.width, reader.info.height
-        return ShadowRoom(masks, timeline.shots, size, search) if shadow_search.has_shadow else masks
+        return ShadowRoom(masks, timeline.shots, size, search) if shadow_search.has_shadow else None
 
 
 @dataclass(frozen=True)

@@ -29,6 +29,6 @@ def windows_of_span(
     for shot, (first, last) in enumerate(timeline.shots):
         if start < last and first < stop:
             surrounded = max(first, start - planner.context), min(last, stop + planner.context)
-            for window in planner.windows(reader, masks, values.get("mask_boxes", masks), timeline, [surrounded]):
+            for window in planner.windows(reader, masks, values.get("mask_boxes"), timeline, [surrounded]):
                 if part := window.part(start, stop):
                     yield replace(part, shot=shot)

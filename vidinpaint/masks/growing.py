@@ -4,7 +4,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.core.errors import SettingError
-from vidinpaint.numerics.morphology import dilate
+from vidinpaint.numerics.morphology import bounding_box, dilate
 
 MAX_GROW = 1000  # pixels
 AUTO = -1  # in place of a number of pixels
@@ -28,6 +28,9 @@ def grown(masks: np.ndarray, grow: int) -> np.ndarray:
 
 
 def _radius(mask: np.ndarray) -> int:
-    count, _, statistics, _ = cv2.connectedComponentsWithStats(mask.astype(np.uint8))
-    largest = statistics[1:, cv2.CC_STAT_AREA].max() if count > 1 else 0
+    box = bounding_box(mask)
+    if not box:
+        return LEAST
+    _, labels = cv2.connectedComponents(mask[box.slices].astype(np.uint8))  # with statistics, it takes much longer
+    largest = np.bincount(labels[labels > 0]).max()
     return LEAST + round(SHARE * float(np.sqrt(largest)))

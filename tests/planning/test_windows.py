@@ -256,3 +256,10 @@ def test_room_for_shadows_is_asked_for_only_where_a_crop_can_grow(box: Box) -> N
     (window,) = make_windows([(0, 1)], Masks({0: (box,)}), WIDTH, HEIGHT, FRAME_BYTES, WindowSettings(), room=room)
     assert window.crops[0].x == 0
     assert room.boxes.called == (box == MASK)
+
+
+@pytest.mark.parametrize(("longest", "thick", "block"), [(640, True, 1), (320, True, 2), (1, True, 4), (320, False, 1)])
+def test_blocks_can_be_asked_for_to_save_time(longest: int, thick: bool, block: int) -> None:
+    frames, settings = (WIDTH, HEIGHT, FRAME_BYTES), WindowSettings(longest=longest)
+    (window,) = make_windows([(0, 9)], _in_frames((0, 9)), *frames, settings, are_thick=lambda _: thick)
+    assert window.block == block

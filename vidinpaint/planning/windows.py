@@ -34,6 +34,7 @@ LONGEST_IN_BLOCKS = 1280  # longer side of a frame that is not halved any more: 
 LONGEST_WITH_SMALL_CROPS = 2560
 """The same where crops are smaller than `LARGE_CROPS`. Blocks then save time, but hardly any memory: boxes in
 sharp frames of 1080 lines had a feature distance that was 3 % larger."""
+MOST_HALVINGS = 2  # that the setting `longest` brings about
 FULL_SIZE_BYTES = 5  # per crop pixel where blocks are inpainted: luma and masks
 REACH = 16  # frames for which the background stays in view as the camera moves; 8 cost 3.7 dB on a fast pan
 
@@ -47,6 +48,10 @@ class WindowSettings(Settings):
     margin: int = setting(
         64, "Surroundings of the mask in a crop, at least; more where the picture moves fast.", low=0, unit="pixels"
     )
+    longest: int = setting(
+        0, "Longer side of a frame above which thick masks always get `blocks`, to save time; 0: only to save memory.",
+        low=0, unit="pixels",
+    )  # fmt: skip
     memory: float = setting(
         0.0,
         "Limit for the frames and crops of a window, in 1e6 bytes; 0: a sixth of the machine's, 1600 to 4000, halved"
@@ -183,11 +188,14 @@ class _Planner:
         longest = max(self.width, self.height) // max(window.block for window in windows)
         return area >= LARGE_CROPS * self.width * self.height or longest > LONGEST_WITH_SMALL_CROPS
 
-    def _blocks(self, span: Span) -> Iterator[int]:
-        yield 1
-        steps = downscaling_steps(self.width, self.height, LONGEST_IN_BLOCKS)
-        if steps and self.are_thick and self.are_thick(max(range(*span[:2]), key=self.masks.share)):
-            yield from (2 << step for step in range(steps))
+    def _blocks(self, span: Span) -> list[int]:
+        """The sides that blocks may have, in pixels, from the smallest on."""
+        size = self.width, self.height
+        least = min(downscaling_steps(*size, self.settings.longest or max(size)), MOST_HALVINGS)
+        most = max(least, downscaling_steps(*size, LONGEST_IN_BLOCKS))
+        if most and self.are_thick and self.are_thick(max(range(*span[:2]), key=self.masks.share)):
+            return [1 << step for step in range(least, most + 1)]
+        return [1]
 
     def _longest(self, shot: int, span: Span, start: int, stop: int, block: int) -> tuple[list[Window], int]:
         """The longest windows within the limits, or else the shortest of all; and the most frames that they may own."""

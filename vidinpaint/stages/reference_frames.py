@@ -1,9 +1,8 @@
 """CompleteReferenceFrames: completes a few frames of every shot together, before its windows."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import partial
-from itertools import chain
 from typing import ClassVar
 
 import numpy as np
@@ -11,6 +10,7 @@ import numpy as np
 from vidinpaint.core.canvas import InpaintImage
 from vidinpaint.core.clip import Clip
 from vidinpaint.core.graph import Phase
+from vidinpaint.core.ranges import Range
 from vidinpaint.core.settings import setting
 from vidinpaint.core.window import Box, Plan
 from vidinpaint.inpainters.interface import ImageInpainter
@@ -32,7 +32,7 @@ from vidinpaint.stages.uses_inpainters import (
     image_synthesis,
     inpainter_classes,
 )
-from vidinpaint.stages.wider_view import pieces
+from vidinpaint.stages.wider_view import frames_in_view, pieces
 from vidinpaint.video.pixels.colour import rgb_from_planes
 from vidinpaint.video.readers import Reader
 
@@ -40,7 +40,7 @@ MAX_BYTES = 300e6  # of the reference frames of one shot
 PIXEL_BYTES = 12  # float32 RGB
 MIN_FRAMES = 4
 SEEN = 16  # frames before and after a reference frame in which its shadows are looked for
-TOGETHER = 60  # frames within which reference frames share that search
+TOGETHER = 60  # frames within which reference frames outside of all windows share that search
 AROUND, EVERY = 8, 4  # frames before and after a reference frame that tell what passes by, and steps between them
 
 
@@ -124,23 +124,33 @@ class CompleteReferenceFrames(UsesInpainters):
 def _with_shadows(
     search: ShadowSearch, reader: Reader, masks: Masks, plan: Plan, shot: int, selected: Sequence[int], steps: Steps
 ) -> np.ndarray:
-    """bool (n, H, W): the masks of some frames of a shot; frames that are close together share one search."""
-    start, stop = plan.shots[shot]
+    """bool (n, H, W): the masks of some frames of a shot, with what the search finds."""
     found = {index: masks.read(index, index + 1) for index in selected}
-    groups: list[list[int]] = []
-    for index in sorted(index for index in selected if found[index].any()):
-        if not groups or index >= groups[-1][0] + TOGETHER:
-            groups.append([])
-        groups[-1].append(index)
+    searches = list(_searches(masks, plan, shot, sorted(index for index in selected if found[index].any())))
 
     def hidden_in(number: int) -> Arrays:
-        group = groups[number]
-        seen = max(start, group[0] - SEEN), min(stop, group[-1] + SEEN + 1)
-        shadows = search(pieces(reader, masks, plan.pts, *seen))
+        group, seen = searches[number]
+        shadows = search.recent.of(seen, lambda: search(pieces(reader, masks, plan.pts, *seen)))
         return [shadows.beside(index, found[index]).hidden for index in group]
 
-    found.update(zip(chain(*groups), chain(*steps("shadows", hidden_in, range(len(groups))))))
+    for (group, _), hidden in zip(searches, steps("shadows", hidden_in, range(len(searches)))):
+        found.update(zip(group, hidden))
     return np.concatenate([found[index] for index in selected])
+
+
+def _searches(masks: Masks, plan: Plan, shot: int, indices: list[int]) -> Iterator[tuple[list[int], Range]]:
+    """Groups of some frames of a shot, in order, and the frames that are searched for each.
+
+    If they need half of it or more, the search is that of their window, which then need not search again.
+    """
+    start, stop = plan.shots[shot]
+    while indices:
+        owner = next((one for one in plan.windows if one.crops and one.start <= indices[0] < one.stop), None)
+        group = [index for index in indices if index < (owner.stop if owner else indices[0] + TOGETHER)]
+        needed = max(start, group[0] - SEEN), min(stop, group[-1] + SEEN + 1)
+        view = frames_in_view(masks, plan, owner) if owner else needed
+        yield group, view if len(range(*view)) <= 2 * len(range(*needed)) else needed
+        indices = indices[len(group) :]
 
 
 def _max_frames(reader: Reader) -> int:

@@ -1,14 +1,16 @@
 """`ShadowSearch`: finds what belongs to an object beside its masks, in windows and around reference frames alike."""
 
-from collections.abc import Iterable
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass, field, replace
 from itertools import count, repeat
+from threading import Lock
 from typing import NamedTuple
 
 import cv2
 import numpy as np
 
 from vidinpaint.core.clip import Clip
+from vidinpaint.core.ranges import Range
 from vidinpaint.core.window import Box
 from vidinpaint.flow.dis import Dis
 from vidinpaint.masks.masks import Masks
@@ -31,6 +33,7 @@ IN_SHADOW, MARGIN = 0.985, 2  # gain below which a shadow is removed, and small 
 EDGE_IN_FRONT, MARGIN_IN_FRONT = 2, 5  # small pixels around a thing in front that are kept with it, and are no sources
 OVERLAP = 8  # small pixels of the masks that go with what is found: they are wider than the large ones, or cracks stay
 ACROSS = 7  # small pixels that a shadow is taken to go on under something that covers it
+HELD = 16  # searches that are kept, of about 3 MB each
 MISSED = 8  # small pixels beside tracked masks in which a shadow may hide a part that they have missed
 
 
@@ -85,6 +88,32 @@ class SmallShadows(NamedTuple):
             mask = mask & ~kept | self.drawn.read(first, first + len(masks))
         return Shadows(mask, opaque, gain, self.exposure.cut(own), covered)
 
+    def with_regions(self, change: Callable[[np.ndarray], np.ndarray]) -> "SmallShadows":
+        return self._replace(found=change(self.found), shade=change(self.shade), in_front=change(self.in_front))
+
+
+class RecentShadows:
+    """A window and the reference frames in it share one search, whichever of them comes first.
+
+    Regions are kept with a bit for each pixel. A gain is too large for that: where there is one, both search.
+    """
+
+    def __init__(self) -> None:
+        self._kept: dict[Range, SmallShadows] = {}
+        self._lock, self._width = Lock(), 0
+
+    def of(self, frames: Range, search: Callable[[], SmallShadows]) -> SmallShadows:
+        """What the search of these frames returns; it is left out if that is known."""
+        with self._lock:
+            if kept := self._kept.get(frames):
+                return kept.with_regions(lambda bits: np.unpackbits(bits, -1, self._width).view(bool))
+            shadows = search()
+            if shadows.gain is None:
+                self._width = shadows.found.shape[-1]
+                self._kept[frames] = shadows.with_regions(lambda region: np.packbits(region, -1))
+                self._kept = dict([*self._kept.items()][-HELD:])
+            return shadows
+
 
 @dataclass(frozen=True)
 class ShadowSearch:
@@ -105,6 +134,7 @@ class ShadowSearch:
     tracked: bool
     overlays: Overlays
     drawn: Masks
+    recent: RecentShadows = field(default_factory=RecentShadows, init=False, compare=False)
 
     @property
     def is_on(self) -> bool:

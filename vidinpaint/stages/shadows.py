@@ -27,7 +27,7 @@ from vidinpaint.propagation.shadows.lifting import lifted_share
 from vidinpaint.propagation.shadows.upright_picture import UprightPicture
 from vidinpaint.stages.exposure import MatchExposure
 from vidinpaint.stages.shadow_search import Shadows, ShadowSearch
-from vidinpaint.stages.wider_view import pieces, wider_view
+from vidinpaint.stages.wider_view import frames_in_view, pieces, wider_view
 from vidinpaint.video.pixels.blocks import rgb_in_blocks
 from vidinpaint.video.pixels.colour import luma_from_planes, luma_of
 from vidinpaint.video.readers import Reader
@@ -104,7 +104,8 @@ class FindShadows:
     ) -> Shadows:
         if not shadow_search.is_on or len(clip) < 2 or not object_mask.any():
             return Shadows(object_mask, object_mask)
-        found = shadow_search(wider_view(reader, masks, plan, window, clip, object_mask))
+        view = wider_view(reader, masks, plan, window, clip, object_mask)
+        found = shadow_search.recent.of(frames_in_view(masks, plan, window), lambda: shadow_search(view))
         return found.beside(clip.first, object_mask)
 
 

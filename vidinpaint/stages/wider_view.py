@@ -9,6 +9,7 @@ from itertools import pairwise
 import numpy as np
 
 from vidinpaint.core.clip import Clip
+from vidinpaint.core.ranges import Range
 from vidinpaint.core.window import Plan, Window
 from vidinpaint.masks.masks import Masks
 from vidinpaint.video.readers import Reader
@@ -17,21 +18,24 @@ FRAMES = 40  # that are seen at least, if the shot has them
 PIECE = 8  # frames that are read at once
 
 
+def frames_in_view(masks: Masks, plan: Plan, window: Window) -> Range:
+    """Those of `wider_view`. Nothing is added beyond a frame without a mask, which shows all that was hidden."""
+    (start, stop), first, last = plan.shots[window.shot], window.read_start, window.read_stop
+    start = start if masks.read(first, first + 1).any() else first
+    stop = stop if masks.read(last - 1, last).any() else last
+    missing = max(0, FRAMES - (last - first))
+    after = min(stop - last, missing - min(first - start, missing // 2))
+    return first - min(first - start, missing - after), last + after
+
+
 def wider_view(
     reader: Reader, masks: Masks, plan: Plan, window: Window, clip: Clip, mask: np.ndarray
 ) -> Iterator[tuple[Clip, np.ndarray]]:
-    """Pieces of the clip with their masks bool (T, H, W), in order; one of them is the window's own `clip` and `mask`.
-
-    Nothing is added beyond a frame without a mask, which shows all that was hidden.
-    """
-    start, stop = plan.shots[window.shot]
-    start, stop = start if mask[0].any() else window.read_start, stop if mask[-1].any() else window.read_stop
-    missing = max(0, FRAMES - len(clip))
-    after = min(stop - window.read_stop, missing - min(window.read_start - start, missing // 2))
-    before = min(window.read_start - start, missing - after)
-    yield from pieces(reader, masks, plan.pts, window.read_start - before, window.read_start)
+    """Pieces of the clip with their masks bool (T, H, W), in order; one is the window's own `clip` and `mask`."""
+    start, stop = frames_in_view(masks, plan, window)
+    yield from pieces(reader, masks, plan.pts, start, window.read_start)
     yield clip, mask
-    yield from pieces(reader, masks, plan.pts, window.read_stop, window.read_stop + after)
+    yield from pieces(reader, masks, plan.pts, window.read_stop, stop)
 
 
 def pieces(reader: Reader, masks: Masks, pts: np.ndarray, start: int, stop: int) -> Iterator[tuple[Clip, np.ndarray]]:

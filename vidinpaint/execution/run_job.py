@@ -4,7 +4,7 @@ from pathlib import Path
 from typing import Any
 
 import numpy as np
-from threadpoolctl import threadpool_limits
+from threadpoolctl import ThreadpoolController
 
 from vidinpaint.core.errors import OutputError, SettingError
 from vidinpaint.core.jit_notice import show_compilation
@@ -89,7 +89,8 @@ def run_job(
 
 def _run_in_process(job: Job, frames: np.ndarray | None, progress: Progress, debug: Path | None) -> Report | np.ndarray:
     with ClipSession(job, frames, progress, debug) as session:
-        with threadpool_limits(1, "blas"):  # its threads spin after each product, on cores that the stages need
+        # NumPy's threads spin after each product of matrices, on cores that the stages need; PyTorch keeps its own.
+        with ThreadpoolController().select(prefix="libscipy_openblas").limit(limits=1):
             session.compute_missing(RUNNERS[job.runner])
         report = session.finish()
         if report is None:

@@ -7,7 +7,7 @@ import numpy as np
 import pytest
 
 from vidinpaint.core.window import Window
-from vidinpaint.stages.wider_view import wider_view
+from vidinpaint.stages.wider_view import frames_in_view, wider_view
 from vidinpaint.video.arrays.reader import ArrayReader
 
 
@@ -28,6 +28,7 @@ def test_the_frames_that_are_seen(read: tuple[int, int], clear: int, seen: tuple
     masks: Any = SimpleNamespace(read=lambda start, stop: marked[start:stop])
     window = Window(0, 1, *read, *read)
     plan: Any = SimpleNamespace(pts=reader.stamps(), shots=((0, 10), (10, 120), (120, 130)))
-    pieces = list(wider_view(reader, masks, plan, window, reader.read(plan.pts, *read), masks.read(*read)))
+    frames = frames_in_view(masks, plan, window)
+    pieces = list(wider_view(reader, masks, plan.pts, frames, reader.read(plan.pts, *read), masks.read(*read)))
     assert np.concatenate([clip.planes[0][:, 0, 0] for clip, _ in pieces]).tolist() == list(range(*seen))
     assert all(len(clip) == len(mask) for clip, mask in pieces)

@@ -104,8 +104,9 @@ class FindShadows:
     ) -> Shadows:
         if not shadow_search.is_on or len(clip) < 2 or not object_mask.any():
             return Shadows(object_mask, object_mask)
-        view = wider_view(reader, masks, plan, window, clip, object_mask)
-        found = shadow_search.recent.of(frames_in_view(masks, plan, window), lambda: shadow_search(view))
+        frames = frames_in_view(masks, plan, window)
+        view = wider_view(reader, masks, plan.pts, frames, clip, object_mask)
+        found = shadow_search.recent.of(frames, lambda: shadow_search(view))
         return found.beside(clip.first, object_mask)
 
 

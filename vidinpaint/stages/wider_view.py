@@ -29,13 +29,12 @@ def frames_in_view(masks: Masks, plan: Plan, window: Window) -> Range:
 
 
 def wider_view(
-    reader: Reader, masks: Masks, plan: Plan, window: Window, clip: Clip, mask: np.ndarray
+    reader: Reader, masks: Masks, pts: np.ndarray, frames: Range, clip: Clip, mask: np.ndarray
 ) -> Iterator[tuple[Clip, np.ndarray]]:
-    """Pieces of the clip with their masks bool (T, H, W), in order; one is the window's own `clip` and `mask`."""
-    start, stop = frames_in_view(masks, plan, window)
-    yield from pieces(reader, masks, plan.pts, start, window.read_start)
+    """The frames in pieces with their masks bool (T, H, W), in order; one is the window's own `clip` and `mask`."""
+    yield from pieces(reader, masks, pts, frames[0], clip.first)
     yield clip, mask
-    yield from pieces(reader, masks, plan.pts, window.read_stop, stop)
+    yield from pieces(reader, masks, pts, clip.first + len(clip), frames[1])
 
 
 def pieces(reader: Reader, masks: Masks, pts: np.ndarray, start: int, stop: int) -> Iterator[tuple[Clip, np.ndarray]]:

@@ -60,7 +60,7 @@ def passes_behind(track: Track, scene: Scene) -> bool:
 
 def stands(rough: Path) -> bool:
     """Whether even a rough path tells that it never `travels`: most sightings of a moving camera are just near."""
-    return rough.speed < ROUGHLY * max(MIN_TRAVEL, MIN_SHARE * rough.ground_speed)
+    return rough.speed < ROUGHLY * _least_speed(rough)
 
 
 def travels(path: Path, scene: Scene) -> bool:
@@ -68,7 +68,11 @@ def travels(path: Path, scene: Scene) -> bool:
     if path.is_followed:  # flow keeps it; a layer cut a surfer's spray and a camel's legs
         return False
     error = float(np.median([scene.ground_error(t) for t in path.frames[:-1]]))
-    return path.speed >= max(MIN_TRAVEL, MIN_SHARE * path.ground_speed, MIN_ERRORS * error)
+    return path.speed >= max(_least_speed(path), MIN_ERRORS * error)
+
+
+def _least_speed(path: Path) -> float:
+    return max(MIN_TRAVEL, MIN_SHARE * path.ground_speed)
 
 
 def is_whole(silhouettes: Silhouettes, outline: Outline, path: Path, scene: Scene) -> bool:

@@ -60,6 +60,14 @@ def test_nothing_is_carried_across_a_cut_or_from_outside_the_last_mask(spot: np.
     assert not _added(np.full_like(spot, np.nan), frames, masks, _flow(0))
 
 
+def test_the_outline_of_a_smaller_previous_mask_is_not_drawn() -> None:
+    frames, previous = np.full((T, H, W, 3), 0.4, np.float32), np.full((H, W, 3), 0.5, np.float32)
+    previous[:, 40:] = np.nan
+    row = _added(previous, frames, box_masks(T, H, W, (4, 4, 72, 40)), _flow(0))[0][24, 20:60, 0]
+    assert row[0] > 0.08
+    assert np.abs(np.diff(row)).max() < 0.015
+
+
 def test_a_restless_spot_does_not_hide_a_jump_elsewhere(spot: np.ndarray) -> None:
     frames = np.full((T, H, W, 3), 0.4, np.float32)
     frames[1::2, 4:44, 56:76] = 1

@@ -22,6 +22,7 @@ MIN_JUMP = 1.5 / 255
 MIN_RATIO, FEW = 3.0, 0.05
 """A jump has this times the mean square of the usual change, in more than this share of the mask."""
 BORDER = 4  # samples of the flow inside a mask over which a difference sets in: beside it, the truth is in view
+EARLIER_BORDER = 8  # the same where the previous mask ends inside this one, or its outline would be drawn
 
 
 def cross_fade(
@@ -55,13 +56,16 @@ def _jump(previous: np.ndarray, first: np.ndarray, second: np.ndarray, mask: np.
     step = flow.step
     jump = warped(previous, _per_pixel(flow.backward[0], step, mask)) - first
     is_followed = _per_pixel((flow.backward_error[0] < NOT_FOLLOWED).astype(np.float32), step, mask) > 0.5
-    jump[~(mask & is_followed) | np.isnan(jump[..., 0])] = 0
+    was_inpainted = ~np.isnan(jump[..., 0])
+    jump[~(mask & is_followed & was_inpainted)] = 0
     change = warped(second, _per_pixel(flow.forward[1], step, mask)) - first
     size, usual = (cv2.blur(channel_mean(each * each), (AVERAGED * step,) * 2) for each in (jump, change))
     usual += np.float32(MIN_JUMP**2)
     if np.count_nonzero(mask & (size > MIN_RATIO * usual)) <= FEW * np.count_nonzero(mask):
         return np.zeros_like(jump)
     share = 1 - usual / np.maximum(size, np.float32(1e-12))
+    if (mask & ~was_inpainted).any():
+        share *= np.minimum(distance_outside(was_inpainted | ~mask) / (EARLIER_BORDER * step), 1)
     return np.asarray(jump * per_channel(np.maximum(share, 0)))
 
 

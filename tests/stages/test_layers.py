@@ -15,7 +15,7 @@ from vidinpaint.numerics.resampling import warped
 from vidinpaint.propagation.layers.find import find_layers
 from vidinpaint.propagation.layers.layer import Layer
 from vidinpaint.propagation.layers.path import Path as ThingPath
-from vidinpaint.propagation.layers.plausibility import travels
+from vidinpaint.propagation.layers.plausibility import stands, travels
 from vidinpaint.propagation.layers.scene import Scene
 
 T, HEIGHT, WIDTH = 36, 120, 220
@@ -107,6 +107,12 @@ def test_what_the_camera_follows_is_left_to_the_flow(in_the_picture: int, passes
     frames, _, masks = street()
     poses, ground = (np.array([translation(speed * t, 0) for t in range(4)]) for speed in (in_the_picture, -3))
     assert travels(ThingPath(range(4), poses, ground), Scene(frames.__getitem__, masks, masks)) == passes
+
+
+@pytest.mark.parametrize(("camera", "own", "refused"), [(0, 0.3, True), (0, 1.2, False), (8, 2, True), (8, 4, False)])
+def test_a_rough_path_refuses_only_what_is_far_too_slow(camera: int, own: float, refused: bool) -> None:
+    poses, ground = (np.array([translation(speed * t, 0) for t in range(20)]) for speed in (camera + own, camera))
+    assert stands(ThingPath(range(20), poses, ground)) == refused
 
 
 def test_who_never_comes_out_again_gets_no_layer() -> None:

@@ -1,12 +1,16 @@
 """Which frames of a shot become reference frames: far apart in time, and with their masks in different places."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+
+import numpy as np
 
 from vidinpaint.core.window import Box
 
 FRAMES_PER_REFERENCE = 12  # in a short shot
 MIN_DISTANCE = 0.15  # as in `select_frames`: a frame that is nearer to a selected one shows hardly more
 MAX_CANDIDATES = 400  # frames that are considered; in longer shots every second, third ...
+MAX_GLIMPSES, LOOKED_AT = 4, 100  # frames that are added for what they uncover, and those that are considered for it
+MIN_UNCOVERED = 0.02  # of the usual area of the masks
 
 
 def select_frames(boxes: Sequence[tuple[Box, ...]], max_count: int) -> list[int]:
@@ -28,6 +32,27 @@ def select_frames(boxes: Sequence[tuple[Box, ...]], max_count: int) -> list[int]
         selected.append(candidates[farthest])
         distances = [min(old, _distance(boxes, index, selected[-1])) for old, index in zip(distances, candidates)]
     return sorted(selected)
+
+
+def with_glimpses(selected: list[int], shot: range, mask_of: Callable[[int], np.ndarray], max_count: int) -> list[int]:
+    """The selected frames of a shot and, up to `max_count`, those that uncover most of what all of these hide; sorted.
+
+    Somebody who stays in one place lifts an arm or leans aside now and then, which the boxes of the masks hardly tell.
+    mask_of  returns the mask of a frame, bool (H, W), True = hidden
+    """
+    masks = np.stack([*map(mask_of, selected)])
+    hidden, least = np.flatnonzero(masks.all(0)), MIN_UNCOVERED * np.count_nonzero(masks) / len(masks)
+    if len(hidden) <= least or len(selected) >= max_count:
+        return selected
+    candidates, added = shot[:: -(-len(shot) // LOOKED_AT)], []
+    shown = np.stack([~mask_of(index).take(hidden) for index in candidates])
+    for _ in range(min(MAX_GLIMPSES, max_count - len(selected))):
+        best = int(shown.sum(1).argmax())
+        if shown[best].sum() <= least:
+            break
+        added.append(candidates[best])
+        shown = shown[:, ~shown[best]]
+    return sorted([*selected, *added])
 
 
 def _distance(boxes: Sequence[tuple[Box, ...]], first: int, second: int) -> float:

@@ -8,7 +8,6 @@ background is synthesised once per shot.
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property, partial
-from itertools import islice
 from typing import Any, NamedTuple
 
 import cv2
@@ -20,12 +19,12 @@ from vidinpaint.core.window import Box
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.reference_frames.alignment import IDENTITY, ShotFrame, align
+from vidinpaint.reference_frames.coverage import covering, worth_of
+from vidinpaint.reference_frames.other_things import comparison_step
 from vidinpaint.reference_frames.passing_things import without_passing_things
 from vidinpaint.reference_frames.source_selection import RING, select_sources
 from vidinpaint.reference_frames.warp_source import WarpedSource, warp_source
 
-MAX_SOURCES = 3  # reference frames that are warped onto one crop
-MIN_PIXELS = 20  # that a source must show to be warped
 TIME_PENALTY = 0.03  # cost of the source farthest away in time
 
 Homographies = Mapping[tuple[int, int], np.ndarray | None]
@@ -265,43 +264,22 @@ def _inpaint_from(
             penalties.append(TIME_PENALTY * abs(other.frame.index - target.index) / farthest)
     if not warped:
         return pixels, np.full(unknown.shape, -1, np.int16), []
-    shown, index = select_sources(pixels, unknown, warped, penalties, plates)
+    shown, index = select_sources(pixels, unknown, warped, penalties, plates, comparison_step(*target.mask.shape))
     return shown, index, warped
 
 
 def _best_sources(
     references: Sequence[ReferenceFrame], target: ShotFrame, alignments: _Alignments, box: Box, unknown: np.ndarray
 ) -> Iterator[tuple[ReferenceFrame, np.ndarray]]:
-    """The frames that show most unknown pixels, among equals those nearest in time, with their homographies."""
-
-    def distance(reference: ReferenceFrame) -> int:
-        return abs(reference.frame.index - target.index)
-
-    if not references:
-        return
-    candidates = []
-    nearest = min(references, key=distance).frame
-    for other in references:
-        homography = alignments.through(target, nearest, other.frame)
-        if homography is None:
-            continue
-        count = _count_shown(homography, box, unknown, other.frame.mask)
-        if count >= min(MIN_PIXELS, int(unknown.sum())):
-            candidates.append((count, other))
-    candidates.sort(key=lambda entry: (-entry[0], distance(entry[1])))
-    aligned = ((other, alignments.between(target, other.frame)) for _, other in candidates)
-    yield from islice(((other, homography) for other, homography in aligned if homography is not None), MAX_SOURCES)
-
-
-def _count_shown(homography: np.ndarray, box: Box, unknown: np.ndarray, mask: np.ndarray) -> int:
-    """How many unknown pixels of the crop are at known pixels of a source with this mask."""
-    if homography is IDENTITY:
-        return int((unknown & ~mask[box.slices]).sum())
-    y, x = np.nonzero(unknown)
-    u, v, w = homography @ np.stack([x + box.x, y + box.y, np.ones(len(x))])
-    column, row = np.round(u / w).astype(int), np.round(v / w).astype(int)
-    inside = (column >= 0) & (row >= 0) & (column < mask.shape[1]) & (row < mask.shape[0])
-    return int((~mask[row[inside], column[inside]]).sum())
+    """The frames `covering` the unknown pixels, among equals those nearest in time, with their homographies."""
+    nearest = sorted(references, key=lambda one: abs(one.frame.index - target.index))
+    worths = {
+        number: worth_of(one.provenance, rough, box, unknown)
+        for number, one in enumerate(nearest)
+        if (rough := alignments.through(target, nearest[0].frame, one.frame)) is not None
+    }
+    for number in covering(worths, lambda number: alignments.between(target, nearest[number].frame) is not None):
+        yield nearest[number], np.asarray(alignments.between(target, nearest[number].frame))
 
 
 def _unknown_boxes(unknown: np.ndarray) -> list[Box]:

@@ -20,7 +20,8 @@ from vidinpaint.numerics.laplace import push_pull, smooth_interpolation
 from vidinpaint.numerics.local_mean import local_mean
 from vidinpaint.numerics.median import median
 from vidinpaint.numerics.morphology import dilate
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.threads import in_threads, stacked
+from vidinpaint.reference_frames.other_things import other_things
 from vidinpaint.reference_frames.warp_source import WarpedSource
 
 RING = 24  # pixels around the mask in which sources are compared with the target
@@ -46,30 +47,32 @@ def select_sources(
     sources: Sequence[WarpedSource],
     penalties: Sequence[float],
     plates: Sequence[bool] = (),
+    step: int = 1,
 ) -> tuple[np.ndarray, np.ndarray]:
     """Pixels float32 (h, w, 3), and the index into `sources` of each unknown one int16 (h, w), -1 where none fits.
 
     target     float32 (h, w, 3) RGB in [0, 1], unknown bool (h, w): the crop, and which of its pixels are unknown
     penalties  a constant cost for each source; 0.02 is small
     plates     whether each is a clean plate, which fits at any cost. Default: none is
+    step       see `other_things`, which are not taken. Default: 1
     """
     ring = ~unknown & dilate(unknown, RING, "square")
     matched = in_threads(lambda source: _match_exposure(target, ring, source), sources)
     valid = np.stack([source.valid for source in sources])
     outliers = _distance_to_median(matched, valid)
-    costs = np.stack(
-        [
-            _mean_around(_ring_error(target, ring, pixels, source.valid) + outlier, source.valid)
-            for pixels, source, outlier in zip(matched, sources, outliers)
-        ]
-    )
+
+    def cost_of(number: int) -> np.ndarray:
+        pixels, shown = matched[number], valid[number]
+        cost = _mean_around(_ring_error(target, ring, pixels, shown) + outliers[number], shown)
+        return np.where(other_things(target, ring, pixels, shown, step), np.float32(np.inf), cost)
+
+    costs = stacked(cost_of, range(len(sources)))
     index = _cheapest(costs + np.array(penalties, np.float32)[:, None, None])
     cost = np.take_along_axis(costs, index[None], 0)[0]
     fits = cost <= BASE_COST + COST_PER_CONTRAST * _contrast(target, ring)
     same_scene = in_threads(lambda source: _shows_the_same(target, ring, source), sources)
     for number in np.flatnonzero(same_scene).tolist():
-        source = sources[number]
-        fits |= (index == number) & source.valid & (source.provenance != Source.SYNTHESISED.value)
+        fits |= (index == number) & np.isfinite(cost) & (sources[number].provenance != Source.SYNTHESISED.value)
     index[~fits] = _any_plate(valid, plates)[~fits]
     pixels = _blend(matched, valid, index)
     found = index >= 0

@@ -11,14 +11,13 @@ import numpy as np
 
 from vidinpaint.core.window import Box
 from vidinpaint.flow.consistency import forward_backward_error
-from vidinpaint.flow.dis import Dis, grey_levels
+from vidinpaint.flow.masked_dis import MaskedDis
+from vidinpaint.numerics.channels import lengths
 from vidinpaint.numerics.laplace import ROUGH, smooth_interpolation
-from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import one_opencv_thread
 from vidinpaint.reference_frames.alignment import IDENTITY, ShotFrame
 
-UNRELIABLE_RADIUS = 8  # pixels around unknown ones in which estimated flow is unreliable
-MAX_PARALLAX = 6.0  # pixels of flow away from the plane; more is another motion
+MAX_PARALLAX = 20.0  # pixels of flow away from the plane; more is another motion
 
 
 @dataclass(frozen=True)
@@ -82,12 +81,8 @@ def _parallax(target: np.ndarray, unknown: np.ndarray, warped: WarpedSource) -> 
     known = ~unknown & warped.valid
     if not known.any():
         return np.zeros((*unknown.shape, 2), np.float32)
-    # unknown pixels are interpolated alike in both, so that the interpolated areas have no motion of their own
-    greys = [grey_levels(pixels, ~known) for pixels in (target, warped.pixels)]
+    pair, masks = np.stack([target, warped.pixels]), np.stack([unknown, ~warped.valid])
     with one_opencv_thread():
-        dis = Dis("fast")
-        forward, backward = dis.between(*greys), dis.between(greys[1], greys[0])
-    unreliable = forward_backward_error(forward[None], backward[None])[0] > 1
-    unreliable |= np.hypot(forward[..., 0], forward[..., 1]) > MAX_PARALLAX
-    unreliable |= dilate(~known, UNRELIABLE_RADIUS)
-    return np.asarray(smooth_interpolation(forward[None], unreliable[None], ROUGH)[0])
+        forward, backward = MaskedDis().estimate_around(pair, masks, np.ones(1, bool))
+    unreliable = ~known | (forward_backward_error(forward, backward) > 1) | (lengths(forward[0]) > MAX_PARALLAX)
+    return np.asarray(smooth_interpolation(forward, unreliable, ROUGH)[0])

@@ -21,7 +21,7 @@ from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.reference_frames.alignment import ShotFrame
 from vidinpaint.reference_frames.clean_plates import noise_of, parse_plates, plate_frame, plates_of_shot
-from vidinpaint.reference_frames.frame_selection import select_frames
+from vidinpaint.reference_frames.frame_selection import select_frames, with_glimpses
 from vidinpaint.reference_frames.passing_things import passing_in
 from vidinpaint.reference_frames.reference_set import Arrays, ReferenceSet, Steps
 from vidinpaint.stages.shadow_search import ShadowSearch
@@ -48,9 +48,9 @@ AROUND, EVERY = 8, 4  # frames before and after a reference frame that tell what
 class CompleteReferenceFrames(UsesInpainters):
     """Completes frames spread over a shot: first from each other, then with an inpainter where none shows anything.
 
-    There are fewer than `count` in short shots, one for every twelve frames, and of large frames: at most 12 of
-    1920 x 1080 pixels, 4 of 3840 x 2160 or more. Nothing is read or computed unless a window needs pixels that its own
-    frames do not show.
+    There are fewer than `count` in short shots, about one for every twelve frames, and of large frames: at most 12
+    of 1920 x 1080 pixels, 4 of 3840 x 2160 or more. Nothing is read or computed unless a window needs pixels that its
+    own frames do not show.
     """
 
     count: int = setting(16, "Maximum number of reference frames per shot.", low=1, high=64, unit="frames")
@@ -85,8 +85,7 @@ class CompleteReferenceFrames(UsesInpainters):
         start, stop = plan.shots[shot]
 
         def read(steps: Steps) -> Sequence[ShotFrame]:
-            boxes = [masks.boxes(index) for index in range(start, stop)]
-            selected = [start + offset for offset in select_frames(boxes, min(self.count, _max_frames(reader)))]
+            selected = _selected(masks, range(start, stop), min(self.count, _max_frames(reader)))
             with reader.reopen() as own_reader:
                 clips = [own_reader.read(plan.pts, index, index + 1) for index in selected]
                 passing: list[np.ndarray | None] = [None] * len(selected)
@@ -119,6 +118,15 @@ class CompleteReferenceFrames(UsesInpainters):
             plate_frame(plate, start - 1 - number, info.width, info.height, info.turn, noise)
             for number, plate in enumerate(plates)
         ]
+
+
+def _selected(masks: Masks, shot: range, max_count: int) -> list[int]:
+    """The indices of the reference frames, sorted."""
+    boxes = [*map(masks.boxes, shot)]
+    spread = [shot[offset] for offset in select_frames(boxes, max_count)]
+    if len(set(boxes)) == 1:
+        return spread
+    return with_glimpses(spread, shot, lambda index: masks.read(index, index + 1)[0], max_count)
 
 
 def _with_shadows(

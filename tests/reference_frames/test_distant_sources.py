@@ -31,7 +31,13 @@ def test_a_frame_that_alone_shows_a_small_part_is_used() -> None:
 
 def test_who_has_seen_it_comes_first_and_no_more_are_taken_than_needed() -> None:
     worths = dict(enumerate(np.full(100, worth, np.uint8) for worth in (0, *[COMPLETED] * 4, SEEN, SEEN)))
-    assert covering(worths, lambda number: number != 5) == [6, 1, 2]
+    assert covering(worths, H * W, lambda number: number != 5) == [6, 1, 2]
+
+
+@pytest.mark.parametrize(("area", "count"), [(H * W, 6), (1920 * 1080, 3)])
+def test_large_crops_get_fewer_sources(area: int, count: int) -> None:
+    worths = dict(enumerate(np.eye(8, dtype=np.uint8).repeat(50, 1)))
+    assert len(covering(worths, area, lambda _: True)) == count
 
 
 @pytest.mark.parametrize(("is_plate", "step"), [(False, 1), (False, 3), (True, 1)])

@@ -14,6 +14,7 @@ from vidinpaint.core.window import Box
 from vidinpaint.numerics.affine import translation
 
 USUAL_SOURCES, MAX_SOURCES = 3, 6  # three outvote a passer-by; any further one must show something new
+MAX_WARPED = 2_000_000  # pixels of all sources, beyond which there are no further ones: they take too much memory
 MIN_PIXELS = 20  # that a source must show to be warped
 SEEN, COMPLETED = 2, 1  # worth of a pixel: one that a frame has from elsewhere has been aligned and resampled before
 AGAIN = 0.1  # of that worth, which counts although other sources show the pixel
@@ -32,14 +33,15 @@ def worth_of(provenance: np.ndarray, homography: np.ndarray, box: Box, unknown: 
     return np.asarray(shown[unknown])
 
 
-def covering(worths: Mapping[int, np.ndarray], is_usable: Callable[[int], bool]) -> list[int]:
+def covering(worths: Mapping[int, np.ndarray], area: int, is_usable: Callable[[int], bool]) -> list[int]:
     """The numbers of the frames to warp, by the `worth_of` each; among equals the first.
 
+    area       pixels of the crop
     is_usable  whether a frame can be warped; that takes time, so it is asked only of those that would be taken
     """
     left, covered = dict(worths), np.zeros(1, np.uint8)
     chosen: list[int] = []
-    while left and len(chosen) < MAX_SOURCES:
+    while left and len(chosen) < np.clip(MAX_WARPED // area, USUAL_SOURCES, MAX_SOURCES):
         is_usual = len(chosen) < USUAL_SOURCES
         totals = {number: np.maximum(one, covered).sum() + is_usual * AGAIN * one.sum() for number, one in left.items()}
         worth = left.pop(best := max(totals, key=totals.__getitem__))

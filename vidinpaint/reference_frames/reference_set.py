@@ -278,8 +278,12 @@ def _best_sources(
         for number, one in enumerate(nearest)
         if (rough := alignments.through(target, nearest[0].frame, one.frame)) is not None
     }
-    for number in covering(worths, lambda number: alignments.between(target, nearest[number].frame) is not None):
-        yield nearest[number], np.asarray(alignments.between(target, nearest[number].frame))
+
+    def exact(number: int) -> np.ndarray | None:
+        return alignments.between(target, nearest[number].frame)
+
+    for number in covering(worths, box.area, lambda number: exact(number) is not None):
+        yield nearest[number], np.asarray(exact(number))
 
 
 def _unknown_boxes(unknown: np.ndarray) -> list[Box]:

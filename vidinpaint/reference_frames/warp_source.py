@@ -11,6 +11,7 @@ import numpy as np
 
 from vidinpaint.core.window import Box
 from vidinpaint.flow.consistency import forward_backward_error
+from vidinpaint.flow.downscaling import LONGEST, downscaling_steps
 from vidinpaint.flow.masked_dis import MaskedDis
 from vidinpaint.numerics.channels import lengths
 from vidinpaint.numerics.laplace import ROUGH, smooth_interpolation
@@ -48,7 +49,7 @@ def warp_source(
         return WarpedSource(source.pixels[region].astype(np.float32), ~source.mask[region], provenance[region])
     no_flow = np.zeros((box.height, box.width, 2), np.float32)
     by_plane = _sample(source, provenance, *_positions(homography, box, no_flow))
-    parallax = _parallax(target, unknown, by_plane)
+    parallax = _parallax(target, unknown, by_plane, downscaling_steps(*provenance.shape[::-1], LONGEST))
     return _sample(source, provenance, *_positions(homography, box, parallax))
 
 
@@ -76,13 +77,16 @@ def _reached(positions: np.ndarray, size: int) -> slice:
     return slice(int(first), int(last) + 1)
 
 
-def _parallax(target: np.ndarray, unknown: np.ndarray, warped: WarpedSource) -> np.ndarray:
-    """Flow float32 (h, w, 2) from the target to the warped source, smooth where either is unknown."""
+def _parallax(target: np.ndarray, unknown: np.ndarray, warped: WarpedSource, steps: int) -> np.ndarray:
+    """Flow float32 (h, w, 2) from the target to the warped source, smooth where either is unknown.
+
+    steps  further halvings of the size at which it is estimated
+    """
     known = ~unknown & warped.valid
     if not known.any():
         return np.zeros((*unknown.shape, 2), np.float32)
     pair, masks = np.stack([target, warped.pixels]), np.stack([unknown, ~warped.valid])
     with one_opencv_thread():
-        forward, backward = MaskedDis().estimate_around(pair, masks, np.ones(1, bool))
+        forward, backward = MaskedDis(finest=1 + min(steps, 2)).estimate_around(pair, masks, np.ones(1, bool))
     unreliable = ~known | (forward_backward_error(forward, backward) > 1) | (lengths(forward[0]) > MAX_PARALLAX)
     return np.asarray(smooth_interpolation(forward, unreliable, ROUGH)[0])

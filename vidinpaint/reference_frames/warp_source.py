@@ -19,6 +19,7 @@ from vidinpaint.numerics.threads import one_opencv_thread
 from vidinpaint.reference_frames.alignment import IDENTITY, ShotFrame
 
 MAX_PARALLAX = 20.0  # pixels of flow away from the plane; more is another motion
+MOST_HALVINGS = 3  # of a crop for its flow, as in frames of 4K
 
 
 @dataclass(frozen=True)
@@ -47,9 +48,10 @@ def warp_source(
     if homography is IDENTITY:
         region = box.slices
         return WarpedSource(source.pixels[region].astype(np.float32), ~source.mask[region], provenance[region])
+    height, width = provenance.shape
     no_flow = np.zeros((box.height, box.width, 2), np.float32)
     by_plane = _sample(source, provenance, *_positions(homography, box, no_flow))
-    parallax = _parallax(target, unknown, by_plane, downscaling_steps(*provenance.shape[::-1], LONGEST))
+    parallax = _parallax(target, unknown, by_plane, downscaling_steps(width, height, LONGEST))
     return _sample(source, provenance, *_positions(homography, box, parallax))
 
 
@@ -86,7 +88,8 @@ def _parallax(target: np.ndarray, unknown: np.ndarray, warped: WarpedSource, ste
     if not known.any():
         return np.zeros((*unknown.shape, 2), np.float32)
     pair, masks = np.stack([target, warped.pixels]), np.stack([unknown, ~warped.valid])
+    finest = min(1 + steps, MOST_HALVINGS)
     with one_opencv_thread():
-        forward, backward = MaskedDis(finest=1 + min(steps, 2)).estimate_around(pair, masks, np.ones(1, bool))
+        forward, backward = MaskedDis(finest=finest).estimate_around(pair, masks, np.ones(1, bool))
     unreliable = ~known | (forward_backward_error(forward, backward) > 1) | (lengths(forward[0]) > MAX_PARALLAX)
     return np.asarray(smooth_interpolation(forward, unreliable, ROUGH)[0])

@@ -29,8 +29,9 @@ def worth_of(provenance: np.ndarray, homography: np.ndarray, box: Box, unknown: 
     worth = np.full(256, COMPLETED, np.uint8)
     worth[[Source.UNFILLED, Source.ORIGINAL]] = 0, SEEN
     flags, size = cv2.INTER_NEAREST | cv2.WARP_INVERSE_MAP, (box.width, box.height)
-    shown = cv2.warpPerspective(cv2.LUT(provenance, worth), homography @ translation(box.x, box.y), size, flags=flags)
-    return np.asarray(shown[unknown])
+    from_crop = homography @ translation(box.x, box.y)
+    shown = cv2.warpPerspective(provenance, from_crop, size, flags=flags, borderValue=Source.UNFILLED.value)
+    return np.asarray(worth[shown[unknown]])
 
 
 def covering(worths: Mapping[int, np.ndarray], area: int, is_usable: Callable[[int], bool]) -> list[int]:

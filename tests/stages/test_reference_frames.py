@@ -12,6 +12,7 @@ import vidinpaint
 from tests.stages.test_mask_fit import with_shadow
 from vidinpaint.planning.shadow_room import ShadowRoom
 from vidinpaint.stages import reference_frames, shadow_search
+from vidinpaint.stages.recent_shadows import RecentShadows
 from vidinpaint.stages.reference_frames import _max_frames
 
 
@@ -44,5 +45,5 @@ def test_they_share_the_search_with_their_windows_for_the_same_pixels(monkeypatc
     removal = partial(vidinpaint.inpaint, frames, masks, settings=["plan.length=4", "plan.context=1"])
     shared = removal()
     assert searched.call_count == 1  # every window sees all of so short a clip
-    monkeypatch.setattr(shadow_search.RecentShadows, "of", lambda self, frames, search: search())
+    monkeypatch.setattr(RecentShadows, "of", lambda self, frames, search: search())
     assert np.array_equal(removal(), shared)

@@ -22,8 +22,8 @@ from vidinpaint.propagation.layers.find import find_layers
 from vidinpaint.propagation.layers.layer import Layer
 from vidinpaint.propagation.layers.scene import EVERY, LINES, Scene
 from vidinpaint.propagation.thin_parts import are_strokes
+from vidinpaint.stages.found_shadows import Shadows
 from vidinpaint.stages.overlays import CropOverlays
-from vidinpaint.stages.shadow_search import Shadows
 from vidinpaint.video.pixels.blocks import rgb_in_blocks
 from vidinpaint.video.pixels.colour import composite_into_planes, rgb_from_planes
 

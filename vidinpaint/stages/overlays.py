@@ -24,7 +24,7 @@ from vidinpaint.overlays.of_clip import Overlays
 from vidinpaint.overlays.overlay import Overlay, covered_by
 from vidinpaint.planning.timeline import Timeline
 from vidinpaint.propagation.motion_choice import follows_object
-from vidinpaint.stages.shadow_search import Shadows
+from vidinpaint.stages.found_shadows import Shadows
 from vidinpaint.stages.wider_view import pieces
 from vidinpaint.video.pixels.colour import composite_into_planes, rgb_from_planes
 from vidinpaint.video.readers import Reader

@@ -26,7 +26,8 @@ from vidinpaint.propagation.full_size_luma import luma_codes
 from vidinpaint.propagation.shadows.lifting import lifted_share
 from vidinpaint.propagation.shadows.upright_picture import UprightPicture
 from vidinpaint.stages.exposure import MatchExposure
-from vidinpaint.stages.shadow_search import Shadows, ShadowSearch
+from vidinpaint.stages.found_shadows import Shadows
+from vidinpaint.stages.shadow_search import ShadowSearch
 from vidinpaint.stages.wider_view import frames_in_view, pieces, wider_view
 from vidinpaint.video.pixels.blocks import rgb_in_blocks
 from vidinpaint.video.pixels.colour import luma_from_planes, luma_of

@@ -20,8 +20,8 @@ demo: .venv/installed
 test: .venv/installed
 	$(MAKE) --jobs=2 lint quick-tests
 
-# With the tests that are marked as slow: that networks learn, the notebook, the longest guides, storage behind URLs, and
-# more ways in which workers fail.
+# With the tests that are marked as slow: that networks learn, the notebook, the longest guides, storage behind URLs, more
+# ways in which workers fail, and the rarer cases of shadows, tracking and detection.
 test-all: lint compile
 	$(PYTEST)
 

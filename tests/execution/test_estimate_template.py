@@ -54,6 +54,7 @@ def test_a_mark_of_two_clips_is_found_at_its_place(tmp_path: Path) -> None:
     assert _error(tmp_path / "mark.png", TRUE.alpha > 0.2) < 0.04
 
 
+@pytest.mark.slow
 def test_a_clip_that_players_turn_has_an_upright_template(tmp_path: Path) -> None:
     frames = np.ascontiguousarray(np.rot90(blended(moving(16, 1), TRUE), -1, (1, 2)))  # players turn it back
     clip = _write(tmp_path / "turned.mp4", frames, 90)

@@ -79,6 +79,7 @@ def test_a_subtitle_that_comes_with_a_new_drawing_and_stays_is_found() -> None:
     assert (line.start, line.stop) == (25, FRAMES)
 
 
+@pytest.mark.slow
 def test_lines_of_a_page_are_left_alone() -> None:
     page = background(FRAMES, 0)
     for y in range(30, 180, 24):
@@ -86,6 +87,7 @@ def test_lines_of_a_page_are_left_alone() -> None:
     assert Text().detect(footage(page)) == []
 
 
+@pytest.mark.slow
 def test_text_that_moves_with_the_scene_is_left_alone_unless_asked_for() -> None:
     frames = background(FRAMES, 0)
     (scene,) = blend(frames[:1], text_layer("BAKERY", 120, 90, 0), lambda _: 1.0)
@@ -132,6 +134,7 @@ def test_values_may_hold_commas() -> None:
     assert parse_mask(r"text:lower,matching=\d{1,2}:\d\d@1-5").source == Text(area="lower", matching=r"\d{1,2}:\d\d")
 
 
+@pytest.mark.slow
 def test_lines_are_chosen_by_what_they_say() -> None:
     frames = blend(background(FRAMES, 2), LINE, shown)
     clip = footage(blend(frames, text_layer("SALE 50", 110, 140, 2), shown))

@@ -124,6 +124,7 @@ def test_masks_are_written_and_go_back_in(ball: tuple[np.ndarray, np.ndarray], t
     assert (tmp_path / "masks.jpg").exists()
 
 
+@pytest.mark.slow
 def test_when_an_object_was_lost_and_found_again_is_said(tmp_path: Path) -> None:
     away = [(-3 * RADIUS, 60)] * 4
     frames, _ = flying_ball([(60 - 12 * t, 60) for t in range(7)] + away + [(12 * t - 4, 60) for t in range(7)])
@@ -137,6 +138,7 @@ def test_a_spec_without_the_clip_is_refused() -> None:
         vidinpaint.inpaint_image(np.zeros((40, 40, 3), np.uint8), MaskSpec(Track("1,1,9,9")))
 
 
+@pytest.mark.slow
 def test_a_part_of_what_a_box_holds_is_said(ball: tuple[np.ndarray, np.ndarray], tmp_path: Path) -> None:
     frames, _ = ball
     wide = "20,10,140,100@0"  # much more than the ball

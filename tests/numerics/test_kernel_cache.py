@@ -5,6 +5,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 CALLED = """
 from vidinpaint.numerics.kernels import inner
 
@@ -47,6 +49,7 @@ print(sorted((name, globals()[name](0.1)) for name in sys.argv[1:]))
 """
 
 
+@pytest.mark.slow
 def test_results_do_not_depend_on_which_kernel_was_compiled_first(tmp_path: Path) -> None:
     def run(*order: str) -> bytes:
         variables = os.environ | {"NUMBA_CACHE_DIR": str(tmp_path / order[0])}

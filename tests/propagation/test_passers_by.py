@@ -126,6 +126,7 @@ def test_she_is_seen_while_she_passes(pipeline: str) -> None:
     assert red(inpainted(frames, pipeline=pipeline))[walker & MASKS].mean() > 0.6
 
 
+@pytest.mark.slow
 def test_windows_with_context_show_her_too() -> None:
     frames, walker = (each[::-1] for each in scene(speed=4))
     shown = red(inpainted(frames, settings=["plan.length=22", "plan.context=12"]))

@@ -82,6 +82,7 @@ def test_what_only_the_shadow_has_seen_stays() -> None:
     assert psnr(result, truth, inside) > psnr(given, truth, inside) + 6
 
 
+@pytest.mark.slow
 def test_a_part_that_tracking_has_missed_is_not_taken_for_ground_in_the_shadow() -> None:
     truth = pan(T, H, W, 1.0) * np.float32(0.6) + np.float32(0.2)
     masks, foot = ellipses(40, 50, [14] * T, 16), ellipses(42, 67, [3] * T, 5)

@@ -5,6 +5,7 @@ from pathlib import Path
 import av
 import cv2
 import numpy as np
+import pytest
 
 import vidinpaint
 from tests.scenes import box_masks, pan
@@ -82,6 +83,7 @@ def test_a_shadow_that_hardly_leaves_its_place_on_plain_ground_goes_with_its_obj
     assert np.abs(result[shadow].astype(int) - sand[shadow]).mean() < 5  # 66 by comparing frames alone
 
 
+@pytest.mark.slow
 def test_a_shadow_that_is_longer_than_the_margin_of_crops_goes_whole() -> None:
     truth = np.uint8(80 + 120 * pan(16, 240, 560, 6.0))
     masks, shadow = box_masks(16, 240, 560, (80, 50, 36, 100)), np.zeros((16, 240, 560), bool)
@@ -92,6 +94,7 @@ def test_a_shadow_that_is_longer_than_the_margin_of_crops_goes_whole() -> None:
     assert np.abs(result[shadow].astype(int) - truth[shadow]).mean() < 5  # it is 70 levels deep
 
 
+@pytest.mark.slow
 def test_no_crack_stays_between_a_mask_and_its_shadow_where_colour_is_subsampled(tmp_path: Path) -> None:
     truth, (y, x) = np.uint8(110 + 60 * pan(12, 300, 854, 14.0)), np.ogrid[:300, :854]
     masks = np.stack([abs(x - 400 - t) + abs(y - 110) < 100 for t in range(12)])

@@ -51,6 +51,7 @@ def test_a_crop_becomes_even_and_is_restored() -> None:
     assert np.abs(frames - given).max() < 1e-5
 
 
+@pytest.mark.slow
 def test_the_dark_corner_beside_an_object_is_no_shadow() -> None:
     truth, (rows, columns) = filmed(0.6), np.mgrid[:H, :W]
     masks = np.stack([np.hypot(columns - 70 - t // 2, rows - 120) < 36 for t in range(T)])

@@ -37,13 +37,14 @@ def _left(result: np.ndarray, clean: np.ndarray) -> int:
     return int(np.count_nonzero((result - clean).min(-1) > 70))
 
 
-@pytest.mark.parametrize("lines", [CLOCK, SUBTITLES], ids=["clock", "subtitles"])
+@pytest.mark.parametrize("lines", [CLOCK, pytest.param(SUBTITLES, marks=pytest.mark.slow)], ids=["clock", "subtitles"])
 def test_nothing_is_left_of_text_that_changes_in_a_box(lines: list[str]) -> None:
     frames, clean, _ = _written(lines)
     box = f"{AROUND.x},{AROUND.y},{AROUND.width},{AROUND.height}"
     assert _left(vidinpaint.inpaint(frames, box, pipeline="watermark_removal"), clean) == 0
 
 
+@pytest.mark.slow
 def test_nothing_is_left_of_a_clock_that_is_found() -> None:
     frames, clean, _ = _written(CLOCK)
     assert _left(vidinpaint.inpaint(frames, "text:scene=true", pipeline="watermark_removal"), clean) == 0

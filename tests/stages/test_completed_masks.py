@@ -46,6 +46,7 @@ def test_a_moving_object_is_removed_from_every_frame(clip: np.ndarray) -> None:
 
 
 @pytest.mark.parametrize(("between", "removed"), [(DROPPED, True), ((8,), False)], ids=["many gaps", "one gap"])
+@pytest.mark.slow
 def test_masks_are_missing_at_the_ends_if_many_are_between(clip: np.ndarray, between: tuple, removed: bool) -> None:
     masks, ends = discs(RADIUS + 2), [0, 1, T - 1]
     masks[[*between, *ends]] = False
@@ -54,6 +55,7 @@ def test_masks_are_missing_at_the_ends_if_many_are_between(clip: np.ndarray, bet
     assert remaining < 0.05 if removed else remaining == 1
 
 
+@pytest.mark.slow
 def test_an_object_is_found_by_its_looks_where_the_flow_loses_it(clip: np.ndarray) -> None:
     """An arm that points another way in each frame."""
     frames, masks = clip.copy(), discs(RADIUS + 1)
@@ -87,6 +89,7 @@ def test_frames_that_were_left_out_on_purpose_stay(clip: np.ndarray, why: str) -
     np.testing.assert_array_equal(result[without], clip[without])
 
 
+@pytest.mark.slow
 def test_they_follow_what_players_show(clip: np.ndarray, tmp_path: Path) -> None:
     """Masks lie upright, the frames of a phone do not."""
     masks = discs(RADIUS + 2)

@@ -71,12 +71,14 @@ def test_she_is_shown_only_with_layers_whatever_is_under_the_mask() -> None:
     assert np.array_equal(result, other)
 
 
+@pytest.mark.slow
 def test_she_is_shown_in_larger_frames_between_bars_and_across_windows() -> None:
     frames, walker, masks = (np.insert(each.repeat(3, 1).repeat(3, 2), [0, 3 * HEIGHT] * 40, 0, 1) for each in street())
     result = vidinpaint.inpaint(painted(frames, masks), masks, settings=[*AS_GIVEN, f"plan.length={T // 2}"])
     assert error(result, frames, walker & masks) < 0.04
 
 
+@pytest.mark.slow
 def test_the_check_does_not_call_the_background_frozen_because_she_moves_beside_it(tmp_path: Path) -> None:
     frames, _, masks = street()
     (tmp_path / "clip").mkdir()

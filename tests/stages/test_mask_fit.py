@@ -92,6 +92,7 @@ def test_a_shadow_goes_beside_a_narrow_margin_and_a_deep_one_beside_any(margin: 
 
 
 @pytest.mark.parametrize("inside", ["an object", "the ground", "paint", "noise"])
+@pytest.mark.slow
 def test_a_deep_shadow_in_which_a_rough_box_ends_goes_only_with_an_object(inside: str) -> None:
     count, height, width = 12, 200, 320
     frames = pan(count, height, width, 2.0) * np.float32(0.4) + np.float32(0.5)
@@ -110,6 +111,7 @@ def test_a_deep_shadow_in_which_a_rough_box_ends_goes_only_with_an_object(inside
     assert outside[shadow & ~masks].mean() > 0.8 if inside == "an object" else not outside.any()
 
 
+@pytest.mark.slow
 def test_black_bars_change_nothing_about_the_shadow() -> None:
     frames, masks, shadow = with_shadow(2)
     bars = (0, 0), (0, 0), (80, 80)
@@ -117,7 +119,10 @@ def test_black_bars_change_nothing_about_the_shadow() -> None:
     assert (between != changed(frames, masks)).sum() < 0.2 * shadow.sum()
 
 
-@pytest.mark.parametrize(("quarters", "margin"), [(1, 3), (2, 6), (3, 6)])
+@pytest.mark.parametrize(
+    ("quarters", "margin"),
+    [(1, 3), pytest.param(2, 6, marks=pytest.mark.slow), pytest.param(3, 6, marks=pytest.mark.slow)],
+)
 def test_the_shadow_goes_in_a_clip_that_is_stored_turned(tmp_path: Path, quarters: int, margin: int) -> None:
     frames, masks, shadow = with_shadow(margin, 0.3)
     stored = np.ascontiguousarray(np.rot90(frames, -quarters, (1, 2)))

@@ -13,7 +13,7 @@ def _psnr(result: np.ndarray, truth: np.ndarray) -> float:
     return psnr(result / 255, truth / 255, discs())
 
 
-@pytest.mark.parametrize("speed", [0.0, 2.0])
+@pytest.mark.parametrize("speed", [0.0, pytest.param(2.0, marks=pytest.mark.slow)])
 def test_subtitles_stay(speed: float) -> None:
     given, truth = written(with_discs(ground(speed)), subtitle), written(ground(speed), subtitle)
     kept = vidinpaint.inpaint(given, discs(), grow=0)

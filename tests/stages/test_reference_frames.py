@@ -24,7 +24,7 @@ def test_there_are_fewer_large_frames(width: int, height: int, count: int) -> No
     assert _max_frames(reader) == count  # type: ignore[arg-type]
 
 
-@pytest.mark.parametrize("shadows", [None, False])
+@pytest.mark.parametrize("shadows", [None, pytest.param(False, marks=pytest.mark.slow)])
 def test_the_shadow_of_an_object_is_hidden_in_them(monkeypatch: pytest.MonkeyPatch, shadows: bool | None) -> None:
     frames, masks, shadow = with_shadow(3)
     shares, shot_frames = [], reference_frames._shot_frames
@@ -38,6 +38,7 @@ def test_the_shadow_of_an_object_is_hidden_in_them(monkeypatch: pytest.MonkeyPat
     assert shares[0] > 0.8 if shadows is None else shares == [0]
 
 
+@pytest.mark.slow
 def test_they_share_the_search_with_their_windows_for_the_same_pixels(monkeypatch: pytest.MonkeyPatch) -> None:
     frames, masks, _ = with_shadow(3)
     monkeypatch.setattr(shadow_search, "gain_of", searched := Mock(return_value=None))

@@ -100,6 +100,7 @@ def test_a_mark_that_changes_its_shape_leaves_no_outline() -> None:
     assert np.abs(clean / 255 - wall).max() < 0.15  # of .4
 
 
+@pytest.mark.slow
 def test_a_mark_that_is_in_its_box_for_a_moment_goes(frames: np.ndarray) -> None:
     alpha = _alpha(0.6) * (np.arange(T) >= T - 4)[:, None, None]
     clean = vidinpaint.inpaint(_marked(frames, alpha), BOX, pipeline="watermark_removal")

@@ -45,6 +45,7 @@ def test_an_object_that_leaves_the_frame_is_lost_and_found_again() -> None:
     assert similarity(found[17], truth[17]) > 0.6
 
 
+@pytest.mark.slow
 def test_an_object_that_returns_elsewhere_is_found_again() -> None:
     """It leaves at the left, and comes back at the right."""
     away = (-3 * RADIUS, 60)
@@ -56,6 +57,7 @@ def test_an_object_that_returns_elsewhere_is_found_again() -> None:
     assert min(similarity(found[t], truth[t]) for t in range(19, 27)) > 0.6  # also before it was recognised
 
 
+@pytest.mark.slow
 def test_something_else_that_comes_instead_is_not_the_object() -> None:
     away = (-3 * RADIUS, 60)
     frames, truth = flying_ball([(50 - 9 * t, 60) for t in range(8)] + [away] * 12)
@@ -65,6 +67,7 @@ def test_something_else_that_comes_instead_is_not_the_object() -> None:
     assert not any(found[t].any() for t in range(8, 20))
 
 
+@pytest.mark.slow
 def test_something_alike_that_touches_it_is_not_added() -> None:
     frames, truth = flying_ball([(60 + 2 * t, 45) for t in range(24)])
     for t in range(24):

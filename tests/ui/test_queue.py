@@ -98,6 +98,7 @@ def test_two_results_cannot_have_the_same_name(ended: list[Run]) -> None:
     ]  # fmt: skip
 
 
+@pytest.mark.slow
 def test_a_clip_is_marked_while_another_one_runs(tmp_path: Path) -> None:
     with running_server() as client:
         for name in ("first", "second"):

@@ -229,7 +229,7 @@ def still_scene() -> np.ndarray:
     return np.repeat((texture(2 * HEIGHT, 2 * WIDTH) * 0.2 + 80)[None], FRAMES, 0)
 
 
-@pytest.mark.parametrize("opacity", [0.4, 1.0])
+@pytest.mark.parametrize("opacity", [0.4, pytest.param(1.0, marks=pytest.mark.slow)])
 def test_a_mark_where_nothing_moves_is_found_by_its_text_and_with_its_emblem(opacity: float) -> None:
     frames = still_scene()
     assert find_marks(footage(frames)) == []
@@ -281,6 +281,7 @@ def test_a_plate_with_letters_is_a_mark_as_a_whole() -> None:
     assert touched < 0.005
 
 
+@pytest.mark.slow
 def test_text_of_a_still_scene_is_no_mark() -> None:
     frames = still_scene()
     imposed(frames, 170, 108, 1.0)
@@ -291,6 +292,7 @@ def test_text_of_a_still_scene_is_no_mark() -> None:
     assert find_marks(footage(frames), LINE) == []  # not level
 
 
+@pytest.mark.slow
 def test_a_sign_in_a_corner_that_somebody_hides_is_no_mark() -> None:
     frames = still_scene()
     imposed(frames, 8, 8, 1.0)

@@ -1,6 +1,7 @@
 """Lines that move evenly over the footage are followed; text that moves with the scene is not."""
 
 import numpy as np
+import pytest
 
 from tests.detection.text.subtitles import HEIGHT, WIDTH, background, blend, footage, text_layer
 from vidinpaint.detection.detection import draw
@@ -29,12 +30,14 @@ def test_credits_are_masked_where_they_are_in_each_frame() -> None:
         assert (masks[frame] & ~truth).sum() <= 0.02 * truth.size
 
 
+@pytest.mark.slow
 def test_text_that_moves_as_the_scene_does_is_left_alone() -> None:
     (scene,) = blend(background(1, 0), LINE, lambda _: 1.0)
     clip = np.stack([np.roll(scene, -SPEED * frame, 0) for frame in range(FRAMES)])
     assert Text().detect(footage(clip)) == []
 
 
+@pytest.mark.slow
 def test_tickers_are_masked_although_no_frame_shows_them_whole() -> None:
     news = "Heavy rain is expected in the north, museums open their doors, and markets close higher"
     strips = [text_layer(news, 20 - SPEED * frame, 150, 2) for frame in range(FRAMES)]

@@ -14,6 +14,7 @@ from vidinpaint.execution.batch.validation import BatchEntry
 from vidinpaint.execution.jobs.job import Job
 
 
+@pytest.mark.slow
 def test_a_forecast_says_what_a_run_would_compute(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     source, out = tmp_path / "in", tmp_path / "out"
     clips(source, 2)

@@ -60,6 +60,7 @@ def test_clips_masks_and_results_by_url(tmp_path: Path, bucket: str, capsys: pyt
     assert capsys.readouterr().out.splitlines()[-1] == "3 done, 0 begun, 0 waiting, 0 failed"
 
 
+@pytest.mark.slow
 def test_a_segment_lost_in_the_store_is_inpainted_again(tmp_path: Path, bucket: str) -> None:
     """Damage that does not change the size is found when the clip is finished."""
     clips(tmp_path / "in", 1, frames=24)

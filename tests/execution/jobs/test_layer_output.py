@@ -101,6 +101,7 @@ def test_it_has_the_times_and_properties_of_the_source(tmp_path: Path) -> None:
         assert [stream.codec_context.profile for stream in container.streams] == ["4444"]
 
 
+@pytest.mark.slow
 def test_frames_that_are_copied_are_transparent(tmp_path: Path) -> None:
     """With every runner, and with a run that was interrupted."""
     source = clip(tmp_path / "in.mp4")

@@ -63,6 +63,7 @@ def test_what_another_has_begun_comes_last_and_is_not_waited_for(tmp_path: Path)
     assert order == [0, 1, 2, 0]
 
 
+@pytest.mark.slow
 def test_the_workers_of_a_job_share_them(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     clip, settings = Path(__file__).parents[3] / "sample_videos" / "garden.mp4", {"plan": {"length": 4, "context": 1}}
     job = Job(str(clip), ("40,40,60,40",), str(tmp_path / "out.mp4"), str(tmp_path / "work"), settings=settings)
@@ -72,6 +73,7 @@ def test_the_workers_of_a_job_share_them(tmp_path: Path, monkeypatch: pytest.Mon
     assert isinstance(Worker()(Task("inpaint", job, 1)), Inpainted)
 
 
+@pytest.mark.slow
 def test_workers_share_what_is_found_around_reference_frames(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     for name, pictures in zip(("frames", "masks"), with_shadow(3)):
         (tmp_path / name).mkdir()

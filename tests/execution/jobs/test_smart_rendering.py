@@ -153,6 +153,7 @@ def test_what_cannot_be_copied_is_encoded(
         inpaint(source, output, render="smart", overwrite=True, **options)
 
 
+@pytest.mark.slow
 def test_a_quality_that_is_asked_for_holds_for_the_whole_clip(tmp_path: Path) -> None:
     source = clip(tmp_path / "in.mp4")
     assert COPIED in inpaint(source, tmp_path / "default.mp4", config="best").notes

@@ -153,6 +153,7 @@ def stored_windows(out: Path) -> int:
     return WINDOWS * len(finished) + sum(path.parent.name not in finished for path in records)
 
 
+@pytest.mark.slow
 def test_a_node_that_is_lost(cluster: Cluster, source: Path, undisturbed: Path, tmp_path: Path) -> None:
     running = start(cluster, source, tmp_path / "out", workers=3)
     done = inpainted(tmp_path / "out", 3)

@@ -39,6 +39,7 @@ def recipe(folders: dict[str, str], stage: str, **settings: object) -> EdgeConne
 
 
 @pytest.mark.parametrize("stage", NETWORKS)
+@pytest.mark.slow
 def test_a_few_steps_of_each_stage_lower_its_validation_error(
     stage: str, folders: dict[str, str], tmp_path: Path
 ) -> None:

@@ -31,6 +31,7 @@ def examples(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
     return {"photos": str(folder / "train"), "validation": str(folder / "val")}
 
 
+@pytest.mark.slow
 def test_a_few_steps_lower_the_error(examples: dict[str, str], tmp_path: Path) -> None:
     recipe = SynthesisDetector(**examples, size=64, batch_size=8, width=4, held_out=8)
     training = Training(steps=40, learning_rate=5e-3, warm_up=0.1, average=0.8, validate_every=40, threads=1)

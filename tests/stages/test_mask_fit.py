@@ -137,3 +137,20 @@ def test_the_shadow_goes_in_a_clip_that_is_stored_turned(tmp_path: Path, quarter
     result = np.stack([cv2.imread(str(path))[..., ::-1] for path in sorted((tmp_path / "upright").glob("*.png"))])
     assert np.array_equal((result != frames).any(-1)[shadow], changed(frames, masks)[shadow])
     assert (result[shadow] > 1.5 * frames[shadow]).mean() > 0.6
+
+
+def test_no_ghost_stays_around_the_exact_mask_of_a_sharp_object() -> None:
+    ground = np.rint(pan(T, H, W, 1.0) * 30 + 200)
+    y, x = np.mgrid[: 4 * H, : 4 * W] / 4
+    cover = np.stack([(np.hypot(x - 50 - 8 * t, y - 60) < 16).reshape(H, 4, W, 4).mean((1, 3)) for t in range(T)])
+    given = np.rint(ground * (1 - cover[..., None])).astype(np.uint8)
+    result = vidinpaint.inpaint(given, cover > 0.5, config="preview", shadows=False)
+    assert np.abs(result - ground).max() < 30
+
+
+@pytest.mark.parametrize("times", [2, 3])
+def test_an_object_is_recognised_where_each_picture_is_shown_several_times(clip: np.ndarray, times: int) -> None:
+    shadow = np.roll(discs(12), 18, 1) & ~discs(16)
+    given, far = np.where(shadow[..., None], clip // 2, clip), shadow & ~discs(23)
+    shown = np.arange(15) // times
+    assert changed(given[shown], discs(16)[shown], grow=4)[far[shown]].mean() > 0.8

@@ -101,6 +101,15 @@ class Border:
         step = inner - outer
         return np.array([((beside - outer) * step).sum(), (step * step).sum()], np.float64)
 
+    def sharp_mixture(self) -> np.ndarray:
+        """The same for an edge that is one pixel wide; of brightness, which subsampling does not spread.
+
+        The step begins midway between the two outer pixels that are compared, so that their own texture cancels out.
+        """
+        inner, beside, middle, outer = cv2.cvtColor(self.frame, cv2.COLOR_RGB2GRAY)[self._outwards((-1, 0, 1, 2))]
+        step = inner - middle
+        return np.array([((beside - outer) * step).sum(), (step * step).sum()], np.float64)
+
     def slopes(self, counted: np.ndarray) -> np.ndarray:
         """float64 (2, MAX_DISTANCE): from the border outwards, sums of changes like that on it, and of their lengths.
 

@@ -15,6 +15,9 @@ from vidinpaint.masks.border import Frames, summed
 MAX_WIDTH = 5  # pixels of fringe
 MIN_EDGE = 1.5  # a fringe has at least this ratio of change across to along the border, relative to farther out
 MIN_MIXTURE = 0.14  # and at least this share of the inner colour in the pixel beside the border
+MIN_SHARP_MIXTURE = 0.05
+"""Or this share, see `Border.sharp_mixture`: .08 and more beside the exact masks of sharp objects on 40 grounds, most
+of which failed `MIN_MIXTURE`; at most .04 beside 76 areas that were painted over, and failed it, too."""
 MIN_ALL_AROUND = 1.55
 """The ratio of `MIN_EDGE` where all edges count alike: 1.6 to 3.7 around seven objects, wherever the other measures
 found a fringe; at most 1.54 around 160 imposed masks, of which these took five for outlines."""
@@ -37,20 +40,20 @@ def fringe_width(frames: Frames, masks: np.ndarray | Frames, block: int = 1) -> 
     masks   bool (T, H, W), True = inpaint
     block   see `summed`. Default: 1
     """
-    measured = summed(lambda border: (border.gradients(), border.mixture()), frames, masks, block)
+    measured = summed(lambda border: (border.gradients(),), frames, masks, block)
     if not measured:
         return 0
-    gradients, mixture = measured
+    (gradients,) = measured
     edges = _ratio(*gradients[:2]) > MIN_EDGE
     width = MAX_WIDTH if edges.all() else int(np.argmin(edges))
     all_around = _ratio(*gradients[2:])[0] > MIN_ALL_AROUND
-    return block * (width + 1) if width and all_around and mixture[0] > MIN_MIXTURE * mixture[1] else 0
+    return block * (width + 1) if width and all_around and mixes_across_border(frames, masks, block) else 0
 
 
-def mixes_across_border(frames: Frames, masks: Frames, block: int) -> bool:
+def mixes_across_border(frames: Frames, masks: np.ndarray | Frames, block: int) -> bool:
     """Whether the second measure holds, as it does not around an area that was painted over; see `fringe_width`."""
-    measured = summed(lambda border: (border.mixture(),), frames, masks, block)
-    return bool(measured and measured[0][0] > MIN_MIXTURE * measured[0][1])
+    measured = summed(lambda border: (border.mixture(), border.sharp_mixture()), frames, masks, block)
+    return any(part > least * whole for (part, whole), least in zip(measured, (MIN_MIXTURE, MIN_SHARP_MIXTURE)))
 
 
 def has_edge_on_most_sides(frames: Frames, masks: Frames) -> bool:

@@ -31,6 +31,7 @@ from vidinpaint.video.pixels.colour import rgb_from_planes
 from vidinpaint.video.readers import Reader
 
 MEASURED = 8  # frames of the clip
+RUN = 4  # frames in which a mask that moves changes, also where each picture is shown two or three times
 TRACK = "track"  # the mask source whose masks follow an object, and are wide enough
 
 
@@ -130,9 +131,10 @@ def _chosen(masks: Masks, frames: Sequence[int]) -> list[int]:
 
 
 def _move(masks: Masks) -> bool:
-    """Whether the masks follow an object in most of some pairs of frames."""
-    pairs = [masks.read(frame, frame + 2) for frame in _chosen(masks, range(len(masks) - 1))]
-    return 2 * sum(map(follows_object, pairs)) > len(pairs)
+    """Whether the masks follow an object in most of some short runs of frames."""
+    length = min(RUN, len(masks))
+    runs = [masks.read(frame, frame + length) for frame in _chosen(masks, range(len(masks) - length + 1))]
+    return 2 * sum(map(follows_object, runs)) > len(runs)
 
 
 def _sample(

@@ -31,7 +31,8 @@ from vidinpaint.video.readers import Reader
 from vidinpaint.video.thumbnails import thumbnail
 
 SIDE = 240  # pixels of the shorter side of the pictures that are searched, at most
-TRIED, MOVING = 12, 2  # frames between pairs of masks that are compared; pairs that differ, if the masks move
+TRIED = 11  # frames between pairs of masks that are compared; a prime, which no rhythm of repeated pictures shares
+MOVING = 2  # pairs that differ, if the masks move
 BESIDE = 0.06  # of the shorter side: so much around the inpainted part of an overlay shows the scene
 
 

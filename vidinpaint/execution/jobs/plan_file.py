@@ -82,9 +82,8 @@ def _mask_fit_json(fit: MaskFit) -> dict[str, Any]:
 
 
 def _mask_fit(written: dict[str, Any]) -> MaskFit:
-    missing, unsteady = _ranges(written["missing"]), bool(written["unsteady"])
-    follows, tracked, generous = (bool(written[name]) for name in ("follows", "tracked", "generous"))
-    return MaskFit(follows, int(written["rim"]), missing, unsteady, int(written["late"]), tracked, generous)
+    readers: dict[type, Callable[[Any], Any]] = {bool: bool, int: int, tuple: _ranges}
+    return MaskFit(**{name: readers[type(default)](written[name]) for name, default in asdict(MaskFit()).items()})
 
 
 def _plan_json(plan: Plan) -> dict[str, Any]:

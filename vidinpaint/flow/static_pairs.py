@@ -1,5 +1,7 @@
 """Which pairs of neighbouring frames show the same picture: zero is more exact there than any estimate of flow."""
 
+from itertools import groupby
+
 import cv2
 import numpy as np
 
@@ -8,6 +10,7 @@ from vidinpaint.numerics.threads import in_threads
 
 BLOCK = 9  # pixels averaged, so that grain cancels out
 STILL = 4.0  # grey levels (of 255) a block may differ; grain of 4 levels stays under 2.5, a moving edge goes far over
+MOST_REPEATS = 2  # of a picture, as in cartoons; where it stays longer, the scene rests
 
 
 def static_pairs(frames: np.ndarray, masks: np.ndarray) -> np.ndarray:
@@ -34,6 +37,12 @@ def static_pairs(frames: np.ndarray, masks: np.ndarray) -> np.ndarray:
         return bool((block <= STILL * np.maximum(weight, 0.25)).all())
 
     return np.array(in_threads(still, range(len(frames) - 1)), bool)
+
+
+def repeated_pictures(static: np.ndarray) -> np.ndarray:
+    """bool (T - 1,): those `static_pairs` that only interrupt the motion, as after a change of the frame rate."""
+    runs = [list(run) for _, run in groupby(static)]
+    return np.array([is_static and len(run) <= MOST_REPEATS for run in runs for is_static in run], bool)
 
 
 def _clearly_differ(frames: np.ndarray, masks: np.ndarray) -> bool:

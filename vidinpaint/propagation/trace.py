@@ -12,6 +12,7 @@ from typing import NamedTuple
 import numpy as np
 
 from vidinpaint.core.flow_pair import FlowPair
+from vidinpaint.flow.static_pairs import repeated_pictures
 from vidinpaint.flow.strain import camera_strain, strain_at
 from vidinpaint.numerics.kernels import inner, kernel, run_in_ranges
 from vidinpaint.numerics.lane_warping import (
@@ -33,6 +34,7 @@ from vidinpaint.numerics.warping import AHEAD, sample_colour
 MAX_ACCELERATION = 3.0
 """Pixels per frame by which motion relative to the camera may change from one frame to the next: where a point that
 rests starts to move, something that moves has covered it."""
+ANY_ACCELERATION = 1e6
 PARALLAX = 0.25  # of the speed of the camera, where that is more: what is near moves faster than what is far
 SHAKES = 3.0  # times `FlowPair.shake`, where that is more: the corners of a picture roll faster than most of it
 TOGETHER = 0.5  # pixels by which neighbours may move apart on the way to a source and still lead to one place
@@ -102,12 +104,11 @@ def find_candidates(
         colour=np.zeros((count, 2, 3), np.float32),
         strain=np.zeros((count, 2), np.float32),
     )
-    camera = flow.camera
     ways = _Ways(
         (flow.forward, flow.backward),
         (flow.forward_error, flow.backward_error),
-        camera,
-        (_allowed(camera[0], flow.shake), _allowed(camera[1], flow.shake)),
+        flow.camera,
+        (_allowed(flow, 0), _allowed(flow, 1)),
         camera_strain(flow.forward, flow.step),
         flow.step,
         np.float32(threshold),
@@ -127,9 +128,13 @@ def find_candidates(
     return candidates
 
 
-def _allowed(camera: np.ndarray, shake: np.ndarray) -> np.ndarray:
+def _allowed(flow: FlowPair, side: int) -> np.ndarray:
+    """See `_Ways`; without a limit at a repeated picture, where everything stops, and in the pair that comes next."""
+    camera, repeated = flow.camera[side], np.pad(repeated_pictures(flow.static), 1)
     speed = np.sqrt(camera[:, 0] ** 2 + camera[:, 1] ** 2)
-    return np.asarray(np.maximum(np.maximum(MAX_ACCELERATION, PARALLAX * speed), SHAKES * shake), np.float32)
+    allowed = np.maximum(np.maximum(MAX_ACCELERATION, PARALLAX * speed), SHAKES * flow.shake)
+    allowed[repeated[1:-1] | (repeated[2:] if side else repeated[:-2])] = ANY_ACCELERATION
+    return np.asarray(allowed, np.float32)
 
 
 @kernel

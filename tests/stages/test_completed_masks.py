@@ -152,3 +152,19 @@ def test_a_missing_mask_is_wider_where_its_two_guesses_lie_apart() -> None:
     either = _by_motion(np.stack([one, other]), 0)
     assert either[20:35, 25:45].all()
     assert not either[70:].any()
+
+
+def held(masks: np.ndarray) -> np.ndarray:
+    return masks[:16:4].repeat(4, 0)
+
+
+def test_an_object_does_not_step_out_of_masks_that_are_held(clip: np.ndarray) -> None:
+    result = vidinpaint.inpaint(clip[:16], held(discs(RADIUS - 1)), config="preview", shadows=False)
+    assert (result == clip[:16]).all(-1)[discs(RADIUS)[:16]].mean() < 0.02
+
+
+@pytest.mark.parametrize("why", ["the pictures are held, too", "they mark no object"])
+def test_masks_may_be_held_on_purpose(clip: np.ndarray, why: str) -> None:
+    frames = (pan(16, H, W, 1.0) * 255).astype(np.uint8) if why == "they mark no object" else held(clip)
+    result = vidinpaint.inpaint(frames, held(discs(RADIUS - 1)), config="preview", shadows=False)
+    assert (result == frames)[~held(discs(RADIUS + 8))].all()

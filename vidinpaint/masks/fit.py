@@ -15,6 +15,7 @@ class MaskFit:
     tracked   whether they come from tracking: they are wide enough, but may miss a part of the object
     generous  whether they hold an object with so wide a margin that only what they cover goes
     blurred   whether its fast edges are blurred beyond the rim, see `MotionBlur`
+    held      ranges of frames start:stop that have the mask of an earlier one, see `held_ranges`
     """
 
     follows: bool = False
@@ -25,6 +26,7 @@ class MaskFit:
     tracked: bool = False
     generous: bool = False
     blurred: bool = False
+    held: tuple[tuple[int, int], ...] = ()
 
     @property
     def outlined(self) -> bool:

@@ -35,7 +35,7 @@ def lateness(masks: Masks, frames: Sequence[int], grey: ReadGrey) -> int:
     for frame in frames:
         around = masks.read(frame - MOST_LATE, frame + MOST_LATE + 1)
         if around.any((1, 2)).all() and (around != around[MOST_LATE]).any():
-            fits.append(_fits(around, small(grey(frame, frame + 1)[0])))
+            fits.append(outline_strengths(around, small(grey(frame, frame + 1)[0])))
     if len(fits) < MIN_FRAMES:
         return 0
     gains = np.array(fits) / np.array(fits)[:, MOST_LATE, None]
@@ -44,7 +44,7 @@ def lateness(masks: Masks, frames: Sequence[int], grey: ReadGrey) -> int:
     return best - MOST_LATE if clear else 0
 
 
-def _fits(masks: np.ndarray, picture: np.ndarray) -> list[float]:
+def outline_strengths(masks: np.ndarray, picture: np.ndarray) -> list[float]:
     """For each of some masks, how strong the edges of a picture uint8 (h, w) are that run along its outline."""
     edges = _gradient(picture.astype(np.float32))
 

@@ -46,7 +46,7 @@ def missing_ranges(masks: Masks, shots: Sequence[Range]) -> tuple[Range, ...]:
 
 
 class MissingMasks:
-    """Fills in the masks of some ranges of frames, each when it is first read.
+    """Adds to the masks of some ranges of frames, each when it is first read.
 
     masks  the others; ranges as `missing_ranges` returns them for these shots; motion: see `vidinpaint.masks.carrying`
     """
@@ -65,7 +65,7 @@ class MissingMasks:
             for frame in range(max(start, one[0]), min(stop, one[1])):
                 if one not in self._made:
                     self._made[one] = [packed(mask) for mask in self._make(*one)]
-                completed[frame - start] = unpacked(self._made[one][frame - one[0]])
+                completed[frame - start] |= unpacked(self._made[one][frame - one[0]])
         return completed
 
     def _make(self, start: int, stop: int) -> list[np.ndarray]:

@@ -16,6 +16,7 @@ from vidinpaint.masks.carrying import ReadGrey, small
 from vidinpaint.masks.contact_shadow import end_in_shadow
 from vidinpaint.masks.fit import MaskFit
 from vidinpaint.masks.growing import grown
+from vidinpaint.masks.held import held_ranges
 from vidinpaint.masks.late import MOST_LATE, TimelyMasks, lateness
 from vidinpaint.masks.masks import Masks
 from vidinpaint.masks.missing import MissingMasks, ReadFrames, missing_ranges
@@ -46,7 +47,7 @@ class MeasureFit(Settings):
     on: bool = setting(True, "Whether masks that end inside an object are widened.")
     complete: bool = setting(
         True,
-        "Whether masks that are missing in a few frames, late or jumping are completed from those beside them.",
+        "Whether masks that are missing in a few frames, held, late or jumping are completed from those beside them.",
     )
     tracked: bool = setting(
         False, "Whether masks that move come from tracking: their object's shadow and missed parts are removed, too."
@@ -63,6 +64,8 @@ class MeasureFit(Settings):
             return MaskFit()
         fit = MaskFit()
         if self.complete and len(mask_specs) == 1:  # between several, frames may be left out on purpose
+            if held := _held(reader, timeline, given_masks):
+                return held if self.on else replace(held, follows=False, rim=0, generous=False)
             fit = _faults(given_masks, timeline, ClipFrames(reader, timeline.pts).grey)
         if self.on and (not given_masks.grown or _move(given_masks)):
             outlines = replace(fit, missing=())  # masks that are made up are wider
@@ -84,6 +87,16 @@ class CoverAnything:
 
     def __call__(self) -> MaskFit:
         return MaskFit()
+
+
+def _held(reader: Reader, timeline: Timeline, masks: Masks) -> MaskFit | None:
+    """The fit of masks that outline an object in the frames that they were made for, and are held in the others."""
+    drawn = masks.as_drawn()
+    held = held_ranges(masks, timeline.shots, ClipFrames(reader, timeline.pts).grey)
+    if not held:
+        return None
+    fit = outline_fit(*_sample(reader, timeline, drawn, _chosen(masks, [start - 1 for start, _ in held])), moving=True)
+    return replace(fit, held=held, missing=missing_ranges(masks, timeline.shots)) if fit.outlined else None
 
 
 def _faults(masks: Masks, timeline: Timeline, grey: ReadGrey) -> MaskFit:
@@ -153,7 +166,7 @@ def _sample(
 
 @dataclass(frozen=True)
 class FitMasks:
-    """Completes masks that are missing, late or unsteady, and widens masks that end inside an object by its rim.
+    """Completes masks that are missing, held, late or unsteady, and widens those that end inside an object by its rim.
 
     Masks that a user has grown are as wide as they should be.
     """
@@ -177,6 +190,9 @@ class FitMasks:
 
 def _completed(reader: Reader, timeline: Timeline, masks: Masks, fit: MaskFit) -> Masks:
     frames, grey, motion = _stored(reader, timeline), ClipFrames(reader, timeline.pts).grey, Dis().between
+    if fit.held:
+        note = "each mask is held for some frames: where the object has moved on was inpainted, too (--grow 0: not)"
+        masks = masks.completed(MissingMasks(masks, fit.held, timeline.shots, frames, motion), note)
     if fit.missing:
         count = sum(stop - start for start, stop in fit.missing)
         note = f"{count} masks that are missing between others were made from these (--grow 0: none)"

@@ -65,3 +65,12 @@ def test_one_strong_line_along_a_mask_is_no_outline() -> None:
     masks = np.zeros((T, H, W), bool)
     masks[:, 40:100, 60:100] = True
     assert fringe_width(list(frames), masks) == 0
+
+
+@pytest.mark.parametrize("opacity", [0.4, 0.7])
+def test_what_shows_through_a_mark_that_is_wholly_masked_is_no_fringe(opacity: float) -> None:
+    ring = cv2.circle(np.zeros((4 * H, 4 * W), np.uint8), (2 * W, 2 * H), 150, 255, 40)
+    alpha = cv2.resize(ring, (W, H), interpolation=cv2.INTER_AREA) * np.float32(opacity / 255)
+    spots = (np.where(frame > np.median(frame), 0.7, 0.1).astype(np.float32) for frame in pan(T, H, W, 1.0))
+    frames = np.stack([cv2.GaussianBlur(frame, (0, 0), 1) for frame in spots])
+    assert fringe_width(list(frames + alpha[..., None] * (1 - frames)), [alpha > 0] * T) == 0

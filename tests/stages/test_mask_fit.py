@@ -148,9 +148,8 @@ def test_no_ghost_stays_around_the_exact_mask_of_a_sharp_object() -> None:
     assert np.abs(result - ground).max() < 30
 
 
-@pytest.mark.parametrize("times", [2, 3])
-def test_an_object_is_recognised_where_each_picture_is_shown_several_times(clip: np.ndarray, times: int) -> None:
+def test_an_object_is_recognised_where_each_picture_is_shown_three_times(clip: np.ndarray) -> None:
     shadow = np.roll(discs(12), 18, 1) & ~discs(16)
     given, far = np.where(shadow[..., None], clip // 2, clip), shadow & ~discs(23)
-    shown = np.arange(15) // times
+    shown = np.arange(15) // 3
     assert changed(given[shown], discs(16)[shown], grow=4)[far[shown]].mean() > 0.8

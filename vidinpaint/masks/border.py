@@ -11,6 +11,7 @@ from vidinpaint.numerics.resampling import block_means
 from vidinpaint.numerics.threads import in_threads
 
 MAX_DISTANCE = 14  # pixels from the border within which the frame is compared
+ALONG = 15  # pixels of the border over which a step is averaged
 NOISE = 2 / 255  # change per pixel below which an edge counts less
 
 Frames = Sequence[np.ndarray]
@@ -104,11 +105,16 @@ class Border:
     def sharp_mixture(self) -> np.ndarray:
         """The same for an edge that is one pixel wide; of brightness, which subsampling does not spread.
 
-        The step begins midway between the two outer pixels that are compared, so that their own texture cancels out.
+        The pixel beside the border is compared with the straight continuation of the next two, and the step is averaged
+        along the border: otherwise the ground that shows through a half-transparent mark would look like mixing.
         """
-        inner, beside, middle, outer = cv2.cvtColor(self.frame, cv2.COLOR_RGB2GRAY)[self._outwards((-1, 0, 1, 2))]
-        step = inner - middle
-        return np.array([((beside - outer) * step).sum(), (step * step).sum()], np.float64)
+        rows, columns = self._outwards((-2, 0, 1, 2))
+        inner, beside, middle, outer = cv2.cvtColor(self.frame, cv2.COLOR_RGB2GRAY)[rows, columns]
+        steps = np.zeros_like(self.distance)
+        steps[rows[1], columns[1]] = inner - middle
+        leads_away = self.distance[rows[3], columns[3]] > 2  # and not to another part of the mask
+        usual = cv2.blur(steps, (ALONG, ALONG))[rows[1], columns[1]] * leads_away
+        return np.array([((beside - 2 * middle + outer) * usual).sum(), ((inner - middle) * usual).sum()], np.float64)
 
     def slopes(self, counted: np.ndarray) -> np.ndarray:
         """float64 (2, MAX_DISTANCE): from the border outwards, sums of changes like that on it, and of their lengths.

@@ -15,9 +15,9 @@ from vidinpaint.masks.border import Frames, summed
 MAX_WIDTH = 5  # pixels of fringe
 MIN_EDGE = 1.5  # a fringe has at least this ratio of change across to along the border, relative to farther out
 MIN_MIXTURE = 0.14  # and at least this share of the inner colour in the pixel beside the border
-MIN_SHARP_MIXTURE = 0.05
-"""Or this share, see `Border.sharp_mixture`: .08 and more beside the exact masks of sharp objects on 40 grounds, most
-of which failed `MIN_MIXTURE`; at most .04 beside 76 areas that were painted over, and failed it, too."""
+MIN_SHARP_MIXTURE = 0.07
+"""Or this share, see `Border.sharp_mixture`. Of cases below `MIN_MIXTURE`, it was reached by all 45 exact masks of
+sharp objects, by 4 of 163 areas that were painted over, and by none of 231 marks that were wholly masked."""
 MIN_ALL_AROUND = 1.55
 """The ratio of `MIN_EDGE` where all edges count alike: 1.6 to 3.7 around seven objects, wherever the other measures
 found a fringe; at most 1.54 around 160 imposed masks, of which these took five for outlines."""

@@ -1,11 +1,14 @@
 """A compiled kernel is kept until something that it is made of changes, in whichever file."""
 
+import ast
 import os
 import subprocess
 import sys
 from pathlib import Path
 
 import pytest
+
+import vidinpaint
 
 CALLED = """
 from vidinpaint.numerics.kernels import inner
@@ -67,3 +70,12 @@ def test_a_kernel_is_compiled_again_after_a_change_in_another_file_and_only_then
 
     (tmp_path / "caller.py").write_text(CALLER)
     assert [run(2, 1), run(2, 1), run(3, 1), run(3, 5)] == ["21 compiled", "21 loaded", "31 compiled", "35 compiled"]
+
+
+def test_no_vector_kernel_takes_a_power() -> None:
+    """See `squared`: pixels would depend on the order in which kernels were compiled."""
+    sources = (path.read_text("utf-8") for path in Path(vidinpaint.__file__).parent.rglob("*.py"))
+    definitions = (node for source in sources if "@vector_" in source for node in ast.parse(source).body)
+    kernels = [node for node in definitions if ast.unparse(node).startswith("@vector_")]
+    assert kernels
+    assert not [ast.unparse(node) for node in kernels if any(isinstance(part, ast.Pow) for part in ast.walk(node))]

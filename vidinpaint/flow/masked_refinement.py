@@ -8,7 +8,7 @@ rows, so that every loop is compiled to vector instructions.
 
 import numpy as np
 
-from vidinpaint.numerics.kernels import vector_inner, vector_kernel
+from vidinpaint.numerics.kernels import squared, vector_inner, vector_kernel
 from vidinpaint.numerics.lane_warping import cell_at, lanes_from, store_from, value_at
 from vidinpaint.numerics.simd import LANES, gather
 
@@ -108,7 +108,7 @@ def _weigh_links(inside, u, v, right, below, row):  # type: ignore[no-untyped-de
     """Weights of the smoothness between each pixel and the next one across and down; 0 to the border."""
     for k in range(row, np.uint64(len(u)) - row):
         a, b = k + np.uint64(1), k + row
-        across, down = (u[a] - u[k]) ** 2 + (v[a] - v[k]) ** 2, (u[b] - u[k]) ** 2 + (v[b] - v[k]) ** 2
+        across, down = squared(u[a] - u[k]) + squared(v[a] - v[k]), squared(u[b] - u[k]) + squared(v[b] - v[k])
         weight = SMOOTHNESS * inside[k] / np.sqrt(inside[a] * across + inside[b] * down + SLOPING)
         right[k], below[k] = weight * inside[a], weight * inside[b]
 
@@ -122,8 +122,10 @@ def _weigh_data(given, flow, system, row):  # type: ignore[no-untyped-def]
         known, u, v = given[8, k], given[10, k], given[11, k]
         du, dv = flow[0, k] - u, flow[1, k] - v
         p, q, r = ONE / (x * x + y * y + FLAT), ONE / (xx * xx + xy * xy + FLAT), ONE / (xy * xy + yy * yy + FLAT)
-        p *= known * GREY / np.sqrt(p * (t + x * du + y * dv) ** 2 + TINY)
-        both = known * GRADIENT / np.sqrt(q * (xt + xx * du + xy * dv) ** 2 + r * (yt + xy * du + yy * dv) ** 2 + TINY)
+        p *= known * GREY / np.sqrt(p * squared(t + x * du + y * dv) + TINY)
+        both = (
+            known * GRADIENT / np.sqrt(q * squared(xt + xx * du + xy * dv) + r * squared(yt + xy * du + yy * dv) + TINY)
+        )
         q, r = q * both, r * both
         a, c = p * x * x + q * xx * xx + r * xy * xy + FLAT, p * y * y + q * xy * xy + r * yy * yy + FLAT
         b = p * x * y + q * xx * xy + r * xy * yy

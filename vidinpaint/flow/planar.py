@@ -11,7 +11,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.numerics.cholesky import dot, solve_symmetric
-from vidinpaint.numerics.kernels import inner, kernel, read_only, run_in_ranges, vector_inner, vector_kernel
+from vidinpaint.numerics.kernels import inner, kernel, read_only, run_in_ranges, squared, vector_inner, vector_kernel
 from vidinpaint.numerics.median import robust_deviation
 from vidinpaint.numerics.threads import in_threads
 
@@ -118,7 +118,7 @@ def _fit(terms, base, scale, room, normal, plane, residual):  # type: ignore[no-
         for b in range(8):
             normal[a, b] = DAMPING * (a == b)
     for k in range(count):
-        weight[k] = base[k] / (1 + (residual[k] / scale) ** 2) ** 2
+        weight[k] = base[k] / squared(1 + squared(residual[k] / scale))
     for places, factors, value in EQUATIONS:
         for a in range(5):
             for k in range(count):
@@ -129,4 +129,4 @@ def _fit(terms, base, scale, room, normal, plane, residual):  # type: ignore[no-
     solve_symmetric(normal, plane)
     for k in range(count):
         u, v = _motion(plane[0], terms[1, k], terms[2, k])
-        residual[k] = np.sqrt((u - terms[6, k]) ** 2 + (v - terms[7, k]) ** 2)
+        residual[k] = np.sqrt(squared(u - terms[6, k]) + squared(v - terms[7, k]))

@@ -57,6 +57,12 @@ allocating_kernel = _decorator(allocates=True)
 takes many views."""
 
 
+@inner
+def squared(value):  # type: ignore[no-untyped-def]
+    """For vector kernels, instead of `**`: Numba compiles that once, with the rounding of its first caller."""
+    return value * value
+
+
 def read_only(array: np.ndarray) -> np.ndarray:
     """The array, contiguous and not writable: a kernel that only reads it is then compiled once for all callers."""
     view = np.ascontiguousarray(array).view()

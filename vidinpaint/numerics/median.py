@@ -4,7 +4,7 @@ import numpy as np
 
 from vidinpaint.numerics.kernels import kernel, run_in_ranges, vector_inner
 
-HALVINGS = 10  # of the interval in which `robust_deviation` looks for the median
+PRECISION = 2**-10  # relative, of the median that `robust_deviation` looks for
 FEW = 64  # pictures, up to which sorting whole rows is faster than a search in each pixel
 
 
@@ -56,7 +56,7 @@ def robust_deviation(sizes, least):  # type: ignore[no-untyped-def]
     """
     low, high = 0.0, np.inf
     limit = least / 1.4826
-    while high - low > low / 2**HALVINGS:
+    while high - low > PRECISION * low:
         above = 0
         for k in range(len(sizes)):
             above += sizes[k] > limit

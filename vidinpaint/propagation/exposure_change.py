@@ -13,7 +13,7 @@ from functools import cached_property
 import cv2
 import numpy as np
 
-from vidinpaint.numerics.kernels import kernel, vector_inner, vector_kernel
+from vidinpaint.numerics.kernels import kernel, squared, vector_inner, vector_kernel
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.median import median, robust_deviation
 from vidinpaint.numerics.resampling import warped
@@ -192,7 +192,7 @@ def _fit_robustly(pairs, residuals, weight, line):  # type: ignore[no-untyped-de
                 residual[k] = abs(pairs[c + 3, k] - gain * pairs[c, k] - offset)
             scale = 0.5 / robust_deviation(residual, MIN_NOISE)
             for k in range(len(weight)):
-                weight[k] = min(weight[k] if c else 1.0, 1 / (1 + (scale * residual[k]) ** 2) ** 2)
+                weight[k] = min(weight[k] if c else 1.0, 1 / squared(1 + squared(scale * residual[k])))
 
 
 @vector_inner
@@ -204,5 +204,7 @@ def _fit_line(pairs, weight, line):  # type: ignore[no-untyped-def]
             total, mean, other = total + share, mean + share * first, other + share * second
             square, other_square = square + share * first * first, other_square + share * second * second
         mean, other = mean / total, other / total
-        line[0, c] = np.sqrt((FLAT**2 + other_square / total - other**2) / (FLAT**2 + square / total - mean**2))
+        line[0, c] = np.sqrt(
+            (squared(FLAT) + other_square / total - squared(other)) / (squared(FLAT) + square / total - squared(mean))
+        )
         line[1, c], line[2, c] = other - line[0, c] * mean, mean

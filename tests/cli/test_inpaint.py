@@ -185,7 +185,7 @@ def test_places_that_cannot_be_written(clip: Path, capsys: pytest.CaptureFixture
 
 
 @posix_only
-@pytest.mark.parametrize("name", [pytest.param("SIGINT", marks=pytest.mark.slow), "SIGTERM", "SIGKILL"])
+@pytest.mark.parametrize("name", [*(pytest.param(s, marks=pytest.mark.slow) for s in ("SIGINT", "SIGTERM")), "SIGKILL"])
 def test_an_interrupted_run_continues_where_it_stopped(tmp_path: Path, name: str) -> None:
     clip, output, work = tmp_path / "clip.mp4", tmp_path / "out.mp4", tmp_path / ".out.mp4.work"
     write(clip, Recipe(size=(120, 160), pts=tuple(range(0, 200 * 512, 512))))

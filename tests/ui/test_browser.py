@@ -153,6 +153,7 @@ def test_a_second_clip_waits_for_the_first(client: Client, browser: Browser, tmp
     assert browser.console == []
 
 
+@pytest.mark.slow
 def test_a_clean_plate_is_added_limited_and_removed(client: Client, browser: Browser, tmp_path: Path) -> None:
     write_clip(tmp_path / "ball.mp4")
     cv2.imwrite(str(tmp_path / "painted.png"), np.full((120, 180, 3), 90, np.uint8))

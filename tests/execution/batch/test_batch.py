@@ -97,6 +97,7 @@ def stored(out: Path) -> dict[str, str]:
 
 
 @interruptible.posix_only
+@pytest.mark.slow
 def test_windows_of_a_killed_driver_are_kept(
     undisturbed: tuple[Path, Path], tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -55,6 +55,7 @@ def test_a_few_steps_of_each_stage_lower_its_validation_error(
 
 
 @pytest.mark.parametrize("stage", NETWORKS)
+@pytest.mark.slow
 def test_an_interrupted_run_continues_bit_for_bit(stage: str, folders: dict[str, str], tmp_path: Path) -> None:
     built = recipe(folders, stage, spectral=True)
     for folder, lengths in (("whole", [4]), ("parts", [2, 4])):

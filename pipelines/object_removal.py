@@ -4,7 +4,7 @@ from vidinpaint.core.graph import Graph
 from vidinpaint.stages.blur import MatchBlur
 from vidinpaint.stages.check import Check
 from vidinpaint.stages.composite import Composite
-from vidinpaint.stages.crop import CropFrames, CropMask
+from vidinpaint.stages.crop import CropFrames, CropMask, FindCropsWithoutObjects
 from vidinpaint.stages.decode import Decode
 from vidinpaint.stages.detect import Detect
 from vidinpaint.stages.encode import Encode
@@ -17,6 +17,7 @@ from vidinpaint.stages.join import JoinWindows, KeepBeginning
 from vidinpaint.stages.layers import CropLayers, DrawLayers, FindLayers
 from vidinpaint.stages.mask import OpenMasks, ReadMask
 from vidinpaint.stages.mask_fit import FitMasks, MeasureFit
+from vidinpaint.stages.open_ends import FindOpenEnds
 from vidinpaint.stages.original import KeepOriginal
 from vidinpaint.stages.overlays import CropOverlays, FindOverlays, RestoreOverlays
 from vidinpaint.stages.plan import MakePlanWithBlocks
@@ -45,10 +46,12 @@ graph = Graph(
     overlays=FindOverlays(),
     shadow_search=ChooseShadows(),
     mask_boxes=MakeRoomForShadows(),
+    open_ends=FindOpenEnds(),
     plan=MakePlanWithBlocks(),
     reference_frames=CompleteReferenceFrames(),
     clip=Decode(),
     object_mask=ReadMask(),
+    without_objects=FindCropsWithoutObjects(),
     shadows=FindShadows(),
     mask=IncludeShadows(),
     layers=FindLayers(),

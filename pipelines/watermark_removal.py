@@ -13,6 +13,7 @@ from vidinpaint.stages.inpaint import Inpaint
 from vidinpaint.stages.marks import EstimateMarks, MaskMarks
 from vidinpaint.stages.mask import OpenMasks, ReadMask
 from vidinpaint.stages.mask_fit import CoverAnything
+from vidinpaint.stages.open_ends import FindOpenEnds
 from vidinpaint.stages.plan import MakePlan
 from vidinpaint.stages.propagate import Propagate
 from vidinpaint.stages.reference_frames import CompleteReferenceFrames
@@ -29,6 +30,7 @@ graph = Graph(
     mask_fit=CoverAnything(),
     marks=EstimateMarks(),
     masks=MaskMarks(),
+    open_ends=FindOpenEnds(),
     plan=MakePlan(),
     reference_frames=CompleteReferenceFrames(),
     clip=Decode(),

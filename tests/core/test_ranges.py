@@ -6,8 +6,9 @@ import numpy as np
 import pytest
 
 from vidinpaint.core.closed_groups import ClosedGroups
-from vidinpaint.core.ranges import between, merged
+from vidinpaint.core.ranges import between, divided, merged
 from vidinpaint.core.window import Box, Plan, Window
+from vidinpaint.planning.timeline import Timeline
 
 BASE = Fraction(1, 25)
 
@@ -40,9 +41,17 @@ def test_a_part_of_a_window_reads_what_it_needs() -> None:
     assert masked.part(8, 20) is None
 
 
+def test_ranges_are_divided_only_within_them() -> None:
+    assert divided([(0, 5), (8, 12)], [10, 3, 3, 6, 8]) == ((0, 3), (3, 5), (8, 10), (10, 12))
+
+
+def test_frames_that_nobody_looked_at_may_belong_to_the_shots_beside_them() -> None:
+    timeline = Timeline(np.arange(20), BASE, ((4, 7), (7, 9), (12, 14)), np.zeros(20, np.float32))
+    assert [*map(timeline.between_cuts, (5, 7, 13))] == [(0, 7), (7, 12), (9, 20)]
+
+
 def test_a_plan_owns_or_copies_every_frame() -> None:
     window = Window(0, 0, 4, 8, 4, 8)
-    plan = Plan(np.arange(20), BASE, ((4, 7), (7, 9), (12, 14)), (window,), ((0, 4), (8, 20)))
-    assert [plan.with_unknown_beside(shot) for shot in range(3)] == [(0, 7), (7, 12), (9, 20)]
+    Plan(np.arange(20), BASE, ((4, 7), (7, 9), (12, 14)), (window,), ((0, 4), (8, 20)))
     with pytest.raises(ValueError, match="every frame once"):
         Plan(np.arange(20), BASE, ((0, 20),), (window,), ((0, 4), (9, 20)))

@@ -21,7 +21,7 @@ def room_for(length: int, shots: list[tuple[int, int]], searched: list[int]) -> 
         searched.extend(range(start, stop))
         return [Box(8 * (index % 100), 50, 30 + length, 110) for index in range(start, stop)]
 
-    return ShadowRoom(Walker(), shots, SIZE, search)
+    return ShadowRoom(Walker(), Walker(), shots, SIZE, search)
 
 
 def test_the_room_moves_and_grows_with_the_object_up_to_the_edge_of_the_frame() -> None:

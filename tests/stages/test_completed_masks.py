@@ -10,6 +10,7 @@ import pytest
 
 import vidinpaint
 from tests.scenes import pan
+from tests.stages.plans import planned
 from vidinpaint.masks.missing import _by_motion
 
 pytestmark = pytest.mark.usefixtures("remembering_networks")
@@ -168,3 +169,14 @@ def test_masks_may_be_held_on_purpose(clip: np.ndarray, why: str) -> None:
     frames = (pan(16, H, W, 1.0) * 255).astype(np.uint8) if why == "they mark no object" else held(clip)
     result = vidinpaint.inpaint(frames, held(discs(RADIUS - 1)), config="preview", shadows=False)
     assert (result == frames)[~held(discs(RADIUS + 8))].all()
+
+
+def test_masks_that_a_user_grows_are_still_seen_to_be_late(clip: np.ndarray) -> None:
+    assert planned(clip, discs(RADIUS, 2), grow=5)["mask_fit"].late == 2
+
+
+def test_wide_masks_of_an_object_that_comes_nearer_are_not_late() -> None:
+    t, y, x = np.ogrid[:16, :H, :W]
+    depth = 14 + t - np.hypot(x - 100 - t, y - 60)
+    frames = (pan(16, H, W, 1.0) * 20 + 200).astype(np.uint8) * (depth < 0)[..., None]
+    assert planned(frames, depth >= -6)["mask_fit"].late == 0

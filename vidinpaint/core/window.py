@@ -126,7 +126,8 @@ class Plan:
 
     pts        int64 (T,): the time stamp of each frame, in units of time_base seconds
     time_base  seconds
-    shots      half-open frame ranges without a cut, in order; frames that nobody looked at are in none
+    shots      half-open frame ranges without a cut or an open end of masks, in order; frames that nobody looked at
+               are in none
     windows    in order
     copied     half-open frame ranges that stay as the source has them encoded. Default: none
     notes      what is unusual about the plan, for the report. Default: nothing
@@ -157,9 +158,3 @@ class Plan:
         other = self.windows[window.index + side]
         touches = other.stop == window.start or other.start == window.stop
         return other if touches and other.shot == window.shot and other.crops and window.crops else None
-
-    def with_unknown_beside(self, shot: int) -> Range:
-        """The frames of a shot, and those up to the next ones on each side, which may belong to it."""
-        begin = self.shots[shot - 1][1] if shot else 0
-        end = self.shots[shot + 1][0] if shot + 1 < len(self.shots) else len(self)
-        return begin, end

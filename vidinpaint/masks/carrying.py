@@ -29,6 +29,12 @@ def carried(mask: np.ndarray, pictures: Sequence[np.ndarray], motion: Motion) ->
     return shares
 
 
+def flow_error(share: np.ndarray, picture: np.ndarray, other: np.ndarray, motion: Motion) -> float:
+    """Grey levels by which a part float32 (h, w) of a picture differs from where motion takes it in another one."""
+    difference = np.abs(warped(other.astype(np.float32), motion(picture, other)) - picture)
+    return float((share * difference).sum() / max(share.sum(), 1))
+
+
 def reduced(mask: np.ndarray, picture: np.ndarray) -> np.ndarray:
     """float32 (h, w), 0 to 1: a mask bool (H, W) in the size of a picture (h, w)."""
     return np.asarray(cv2.resize(mask.astype(np.float32), picture.shape[::-1], interpolation=cv2.INTER_AREA))

@@ -1,6 +1,6 @@
 """`Interval`: consecutive frames over which the same masks hold."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
 import numpy as np
@@ -30,6 +30,12 @@ class Interval:
     still: np.ndarray
     moving: tuple[tuple[str, ReadMasks], ...]
     grow: int
+
+    @classmethod
+    def union(cls, start: int, stop: int, parts: Sequence["Interval"]) -> "Interval":
+        """What any of some intervals marks in the frames start:stop, which all of them hold."""
+        moving = tuple(("the masks", part.read) for part in parts if part.moving)
+        return cls(start, stop, np.logical_or.reduce([part.still for part in parts]), moving, 0)
 
     def read(self, start: int, stop: int) -> np.ndarray:
         """bool (stop - start, H, W), True = inpaint; where nothing moves, a view that takes no memory."""

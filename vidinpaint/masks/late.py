@@ -13,7 +13,7 @@ import numpy as np
 
 from vidinpaint.masks.carrying import Motion, ReadGrey, carried, enlarged, reduced, small
 from vidinpaint.masks.masks import Masks
-from vidinpaint.numerics.morphology import bounding_box, dilate
+from vidinpaint.numerics.morphology import bounding_box, dilate, distance_outside
 from vidinpaint.numerics.threads import in_threads, one_opencv_thread
 
 MOST_LATE = 3  # frames by which masks may be late or early
@@ -21,6 +21,9 @@ MIN_FRAMES = 6  # that are measured; fewer may agree by chance
 MIN_GAIN, MIN_SHARE = 1.1, 0.7
 """Ratio by which the edges along a mask of another frame are stronger than those along a frame's own, in the median;
 share of the frames in which that mask fits best of all."""
+DEPTHS, LEFT = range(2, 21), 0.3
+"""Pixels inside a mask, and the least share of it that is left. If the outline lies there, the mask is wide: that of
+another frame then touches the object by chance."""
 DRIFT = 2  # pixels per frame by which a mask that is carried along the motion may go wrong
 BLURRED = 6  # pixels around a mask that its blurred outline reaches
 MAX_EDGE = 60.0  # strength of an edge at most, so that one strong line does not decide
@@ -31,17 +34,29 @@ def lateness(masks: Masks, frames: Sequence[int], grey: ReadGrey) -> int:
 
     frames  those to measure; each has `MOST_LATE` more of its shot before it and after it
     """
-    fits = []
+    fits, measured = [], []
     for frame in frames:
         around = masks.read(frame - MOST_LATE, frame + MOST_LATE + 1)
         if around.any((1, 2)).all() and (around != around[MOST_LATE]).any():
-            fits.append(outline_strengths(around, small(grey(frame, frame + 1)[0])))
+            picture = small(grey(frame, frame + 1)[0])
+            fits.append(outline_strengths(around, picture))
+            measured.append((reduced(around[MOST_LATE], picture) > 0, picture))
     if len(fits) < MIN_FRAMES:
         return 0
     gains = np.array(fits) / np.array(fits)[:, MOST_LATE, None]
     best = int(np.median(gains, 0).argmax())
     clear = np.median(gains[:, best]) >= MIN_GAIN and np.mean(gains.argmax(1) == best) >= MIN_SHARE
-    return best - MOST_LATE if clear else 0
+    if not clear:
+        return 0
+    narrower = np.array([_inner_strengths(*one) for one in measured]) / np.array(fits)[:, best, None]
+    return best - MOST_LATE if np.median(narrower, 0).max() < MIN_GAIN else 0
+
+
+def _inner_strengths(mask: np.ndarray, picture: np.ndarray) -> list[float]:
+    """As `outline_strengths`, at the `DEPTHS` of a mask bool (h, w) that leave a part of it; 0 at others."""
+    depth = distance_outside(mask)
+    parts = (depth > each for each in DEPTHS)
+    return [outline_strengths(part[None], picture)[0] if part.sum() > LEFT * mask.sum() else 0 for part in parts]
 
 
 def outline_strengths(masks: np.ndarray, picture: np.ndarray) -> list[float]:

@@ -15,6 +15,7 @@ from vidinpaint.core.errors import MaskError
 from vidinpaint.core.orientation import UPRIGHT, Turn
 from vidinpaint.core.window import Box
 from vidinpaint.detection.detection import Detections
+from vidinpaint.masks.groups import Origin, mask_groups
 from vidinpaint.masks.growing import AUTO, check_pixels, grown
 from vidinpaint.masks.interval import Interval, MaskExtent
 from vidinpaint.masks.layers import Layer, open_layer
@@ -32,14 +33,34 @@ class Masks:
 
     The extents of the masks are measured when they are first needed, one interval at a time: a worker that receives
     the plan need not read the masks of the whole clip.
+
+    groups   the same masks as `open_masks` was given them, see `mask_groups`
+    objects  those of them that outline objects, if there are others as well; else None
     """
 
-    def __init__(self, intervals: list[Interval], notes: list[str], files: Sequence[str] = ()) -> None:
+    def __init__(
+        self, intervals: list[Interval], notes: list[str], files: Sequence[str] = (), objects: "Masks | None" = None
+    ) -> None:
         """`intervals` in order, without gaps, from frame 0 on; `notes` for the report; `files`: names, if all are."""
+        self.groups: Sequence[tuple[Origin, Masks]] = ()
+        self.objects = objects
         self._notes, self._files = notes, files
         self._intervals = intervals
         self._starts = [interval.start for interval in intervals]
         self._extents_of: dict[int, list[MaskExtent]] = {}
+
+    @classmethod
+    def union(cls, parts: Sequence["Masks"], objects: "Masks | None" = None) -> "Masks":
+        """What any of one or more masks of a clip marks, with the notes of all."""
+        if len(parts) == 1:
+            return copy(parts[0])  # whose extents need not be measured again
+        edges = sorted({len(parts[0]), *(start for part in parts for start in part._starts)})
+        intervals = [
+            Interval.union(start, stop, [part._intervals[bisect_right(part._starts, start) - 1] for part in parts])
+            for start, stop in pairwise(edges)
+        ]
+        notes = dict.fromkeys(note for part in parts for note in part._notes)
+        return cls(intervals, [*notes], parts[0]._files, objects)
 
     def __len__(self) -> int:
         return self._intervals[-1].stop
@@ -59,7 +80,8 @@ class Masks:
         for interval in self._intervals:
             bounds = sorted({interval.start, interval.stop, *(inner & set(range(interval.start, interval.stop)))})
             pieces += [interval.edited(start, stop, edit) for start, stop in pairwise(bounds)]
-        return Masks(pieces, [*self._notes, *([note] if note else [])], self._files)
+        objects = self.objects and self.objects.edited(edges, edit)
+        return Masks(pieces, [*self._notes, *([note] if note else [])], self._files, objects)
 
     def completed(self, complete: Callable[[int, int, np.ndarray], np.ndarray], note: str) -> "Masks":
         """As `edited`, but only where the masks change from frame to frame: `complete` always gets (T, H, W)."""
@@ -77,6 +99,16 @@ class Masks:
         """Whether the masks are dilated by a `grow` other than 0."""
         return any(interval.grow for interval in self._intervals)
 
+    @property
+    def edges(self) -> list[int]:
+        """The frames, in order, at which the time range of a mask begins or has ended."""
+        return self._starts[1:]
+
+    @property
+    def are_sequence(self) -> bool:
+        """Whether there is a mask for each frame, and not only images and boxes that hold for some time."""
+        return any(interval.moving for interval in self._intervals)
+
     def as_drawn(self) -> "Masks":
         """These masks, with those that move as they were before `grow`."""
         if not self.grown:
@@ -86,7 +118,9 @@ class Masks:
     def replaced(self, start: int, stop: int, others: "Masks") -> "Masks":
         """These masks, with others in the frames start:stop."""
         parts = [*self._between(0, start), *others._between(start, stop), *self._between(stop, len(self))]
-        return Masks(parts, self._notes)
+        if not (self.objects or others.objects):
+            return Masks(parts, self._notes)
+        return Masks(parts, self._notes, (), (self.objects or self).replaced(start, stop, others.objects or others))
 
     def _between(self, start: int, stop: int) -> list[Interval]:
         cuts = [(max(one.start, start), min(one.stop, stop), one) for one in self._intervals]
@@ -216,7 +250,15 @@ def open_masks(
     stored_width, stored_height = turn.inverse().size(width, height)
     names, shape = [spec.name for spec in specs], (stored_height, stored_width)
     files = names if all(isinstance(spec.source, Path) for spec in specs) else ()
-    return Masks(_intervals(layers, names, len(pts), shape, grow), notes, files)
+
+    def group(indices: list[int]) -> Masks:
+        own_layers, own_names = [layers[index] for index in indices], [names[index] for index in indices]
+        return Masks(_intervals(own_layers, own_names, len(pts), shape, grow), notes, files)
+
+    groups = [(kind, group(indices)) for kind, indices in mask_groups(specs, layers)]
+    masks = Masks.union([one for _, one in groups])
+    masks.groups = groups
+    return masks
 
 
 def _intervals(layers: list[Layer], names: list[str], length: int, shape: tuple[int, int], grow: int) -> list[Interval]:

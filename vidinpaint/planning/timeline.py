@@ -30,6 +30,11 @@ class Timeline:
     def __len__(self) -> int:
         return len(self.pts)
 
+    def between_cuts(self, frame: int) -> tuple[int, int]:
+        """The frames of the shot of a frame, and those up to the next shots on each side, which may belong to it."""
+        begin = max((stop for _, stop in self.shots if stop <= frame), default=0)
+        return begin, min((start for start, _ in self.shots if start > frame), default=len(self))
+
     def in_bar(self, box: Box) -> bool:
         """Whether all of a box lies in the bars."""
         return self.picture is not None and not self.picture.overlaps(box)

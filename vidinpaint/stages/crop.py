@@ -1,4 +1,4 @@
-"""CropMask and CropFrames: one crop of a window as float RGB, and the mask of what to inpaint in it."""
+"""One crop of a window: its frames as float RGB, the mask of what to inpaint in it, and whether that is an object."""
 
 from dataclasses import dataclass
 from typing import ClassVar
@@ -10,10 +10,25 @@ from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box, Window
 from vidinpaint.masks.fringe import frames_to_measure, fringe_width
+from vidinpaint.masks.masks import Masks
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.resampling import block_any
 from vidinpaint.video.pixels.blocks import rgb_in_blocks
 from vidinpaint.video.pixels.colour import rgb_from_planes
+
+
+@dataclass(frozen=True)
+class FindCropsWithoutObjects:
+    """Where only some of the masks outline objects: the crops of a window that hold none of these."""
+
+    name: ClassVar[str] = "crops_without_objects"
+    phase: ClassVar[Phase] = "read"
+
+    def __call__(self, masks: Masks, window: Window) -> list[Box]:
+        if not (masks.objects and window.crops):
+            return []
+        objects = masks.objects.read(window.start, window.stop)
+        return [crop for crop in window.crops if not objects[:, *crop.slices].any()]
 
 
 @dataclass(frozen=True)

@@ -1,6 +1,6 @@
 """EstimateFlow: optical flow between the frames of a crop, also under the mask."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, ClassVar
 
@@ -82,12 +82,20 @@ class EstimateFlow(Settings):
             return {RAFT: {"weights": portable(self._build_method(RAFT).path)}}
         return {}
 
-    def __call__(self, clip: Clip, mask_fit: MaskFit, at_rest: Canvas) -> FlowPair:
+    def __call__(
+        self,
+        clip: Clip,
+        mask_fit: MaskFit,
+        at_rest: Canvas,
+        crop: Box | None = None,
+        without_objects: Sequence[Box] = (),
+    ) -> FlowPair:
         unknown = at_rest.unfilled
         if not unknown.any():
             return FlowPair.zero(*unknown.shape)  # nobody needs it
         width, height = clip.width // at_rest.block, clip.height // at_rest.block
         follows = follows_object(at_rest.inpainted)
+        outlined = mask_fit.outlined and crop not in without_objects
         strokes = are_strokes(unknown, height)
         longest = longest_side(self.longest, at_rest.block, unknown[0].size / (width * height))
         steps = downscaling_steps(width, height, longest)
@@ -99,7 +107,7 @@ class EstimateFlow(Settings):
             method = method.for_thin_masks()
 
         def estimate(frames: np.ndarray, mask: np.ndarray) -> FlowPair:
-            flow = self._estimate(method, frames, mask, follows, mask_fit.outlined, strokes)
+            flow = self._estimate(method, frames, mask, follows, outlined, strokes)
             if self.drift and follows and not strokes:
                 correct_drift(frames, mask, flow)
             return with_local_cuts(flow, frames, mask)

@@ -3,27 +3,28 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import cache
-from pathlib import Path
 from typing import ClassVar
 
 import numpy as np
 
 from vidinpaint.core.graph import Phase
+from vidinpaint.core.ranges import merged
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box
 from vidinpaint.flow.dis import Dis
 from vidinpaint.masks.carrying import ReadGrey, small
 from vidinpaint.masks.contact_shadow import end_in_shadow
 from vidinpaint.masks.fit import MaskFit
+from vidinpaint.masks.groups import Origin
 from vidinpaint.masks.growing import grown
 from vidinpaint.masks.held import held_ranges
 from vidinpaint.masks.late import MOST_LATE, TimelyMasks, lateness
+from vidinpaint.masks.lost_parts import lost_ranges
 from vidinpaint.masks.masks import Masks
 from vidinpaint.masks.missing import MissingMasks, ReadFrames, missing_ranges
 from vidinpaint.masks.motion_blur import MotionBlur
 from vidinpaint.masks.moving_object import hold_moving_object
 from vidinpaint.masks.outline_fit import outline_fit
-from vidinpaint.masks.specs import MaskSpec
 from vidinpaint.masks.unsteady import SteadyMasks, is_unsteady
 from vidinpaint.planning.timeline import Timeline
 from vidinpaint.propagation.motion_choice import follows_object
@@ -33,7 +34,6 @@ from vidinpaint.video.readers import Reader
 
 MEASURED = 8  # frames of the clip
 RUN = 4  # frames in which a mask that moves changes, also where each picture is shown two or three times
-TRACK = "track"  # the mask source whose masks follow an object, and are wide enough
 
 
 @dataclass(frozen=True)
@@ -41,7 +41,7 @@ class MeasureFit(Settings):
     """Compares masks that were drawn with the picture around them: do they end inside what they mark, or close to it?
 
     Boxes and masks that search the clip are taken as they are. Masks that move are measured as they were drawn: that
-    a user grows them does not hide that they outline an object.
+    a user grows them does not hide that they outline an object. Each of the `mask_groups` has a fit of its own.
     """
 
     on: bool = setting(True, "Whether masks that end inside an object are widened.")
@@ -55,27 +55,33 @@ class MeasureFit(Settings):
     name: ClassVar[str] = "mask_fit"
     phase: ClassVar[Phase] = "plan"
 
-    def __call__(
-        self, reader: Reader, mask_specs: Sequence[MaskSpec], given_masks: Masks, timeline: Timeline
-    ) -> MaskFit:
-        if all(spec.kind == TRACK for spec in mask_specs):
-            return MaskFit(follows=self.complete, tracked=self.complete)
-        if not all(isinstance(spec.source, (Path, np.ndarray)) for spec in mask_specs):
-            return MaskFit()
-        fit = MaskFit()
-        if self.complete and len(mask_specs) == 1:  # between several, frames may be left out on purpose
-            if held := _held(reader, timeline, given_masks):
-                return held if self.on else replace(held, follows=False, rim=0, generous=False)
-            fit = _faults(given_masks, timeline, ClipFrames(reader, timeline.pts).grey)
-        if self.on and (not given_masks.grown or _move(given_masks)):
-            outlines = replace(fit, missing=())  # masks that are made up are wider
-            drawn = _completed(reader, timeline, given_masks.as_drawn(), outlines)
-            outline = _outline(reader, timeline, given_masks, drawn)
-            follows = outline.follows or fit.unsteady or bool(fit.late)
-            fit = replace(fit, follows=follows, rim=outline.rim, generous=outline.generous, blurred=outline.blurred)
-        if self.tracked and _move(given_masks):
+    def __call__(self, reader: Reader, given_masks: Masks, timeline: Timeline) -> MaskFit:
+        return MaskFit.of([self._of_group(reader, timeline, *group) for group in given_masks.groups])
+
+    def _of_group(self, reader: Reader, timeline: Timeline, origin: Origin, masks: Masks) -> MaskFit:
+        if origin != "drawn":
+            is_object = self.complete and origin == "tracked"
+            return MaskFit(follows=is_object, tracked=is_object)
+        fit = self._of_drawn(reader, timeline, masks)
+        if self.tracked and (fit.held or _move(masks)):
             fit = replace(fit, follows=True, tracked=not fit.rim)
+        if self.complete and fit.outlined and masks.are_sequence and not fit.held:
+            lost = lost_ranges(masks, timeline.shots, ClipFrames(reader, timeline.pts).grey, Dis().between)
+            fit = replace(fit, missing=merged([*fit.missing, *lost]))
         return fit
+
+    def _of_drawn(self, reader: Reader, timeline: Timeline, masks: Masks) -> MaskFit:
+        fit = MaskFit()
+        if self.complete and masks.are_sequence:  # between several images, frames may be left out on purpose
+            if held := _held(reader, timeline, masks):
+                return held if self.on else replace(held, follows=False, rim=0, generous=False)
+            fit = _faults(masks, timeline, ClipFrames(reader, timeline.pts).grey)
+        if not self.on or (masks.grown and not _move(masks)):
+            return fit
+        outlines = replace(fit, missing=())  # masks that are made up are wider
+        outline = _outline(reader, timeline, masks, _completed(reader, timeline, masks.as_drawn(), outlines))
+        follows = outline.follows or fit.unsteady or bool(fit.late)
+        return replace(fit, follows=follows, rim=outline.rim, generous=outline.generous, blurred=outline.blurred)
 
 
 @dataclass(frozen=True)
@@ -119,7 +125,7 @@ def _faults(masks: Masks, timeline: Timeline, grey: ReadGrey) -> MaskFit:
     return MaskFit(
         missing=missing_ranges(masks, timeline.shots),
         unsteady=is_unsteady(masks, for_jumps, read, Dis().between),
-        late=lateness(masks, for_lateness, read),
+        late=lateness(masks.as_drawn(), for_lateness, read),
     )
 
 
@@ -175,17 +181,24 @@ class FitMasks:
     phase: ClassVar[Phase] = "plan"
 
     def __call__(self, reader: Reader, timeline: Timeline, given_masks: Masks, mask_fit: MaskFit) -> Masks:
-        masks = _completed(reader, timeline, given_masks, mask_fit)
-        if not mask_fit.follows or mask_fit.tracked or given_masks.grown:
-            return masks
-        if not mask_fit.rim:
-            return masks.with_note("the masks outline an object: its shadow goes with it, unless --no-shadows is given")
-        note = f"the masks end inside what they mark: {mask_fit.rim} pixels more were inpainted around (--grow 0: none)"
-        wider = masks.edited((), lambda start, stop, given: grown(given, mask_fit.rim), note)
-        if not mask_fit.blurred:
-            return wider
-        note = "where the object moves fast, its motion blur was inpainted, too (--grow 0: not)"
-        return wider.completed(MotionBlur(masks, timeline.shots, mask_fit.rim), note)
+        fits = mask_fit.groups or (mask_fit,) * len(given_masks.groups)
+        groups = [_fitted(reader, timeline, masks, fit) for (_, masks), fit in zip(given_masks.groups, fits)]
+        objects = [masks for masks, fit in zip(groups, fits) if fit.outlined]
+        return Masks.union(groups, Masks.union(objects) if 0 < len(objects) < len(groups) else None)
+
+
+def _fitted(reader: Reader, timeline: Timeline, given: Masks, fit: MaskFit) -> Masks:
+    masks = _completed(reader, timeline, given, fit)
+    if not fit.follows or fit.tracked or given.grown:
+        return masks
+    if not fit.rim:
+        return masks.with_note("the masks outline an object: its shadow goes with it, unless --no-shadows is given")
+    note = f"the masks end inside what they mark: {fit.rim} pixels more were inpainted around (--grow 0: none)"
+    wider = masks.edited((), lambda start, stop, drawn: grown(drawn, fit.rim), note)
+    if not fit.blurred:
+        return wider
+    note = "where the object moves fast, its motion blur was inpainted, too (--grow 0: not)"
+    return wider.completed(MotionBlur(masks, timeline.shots, fit.rim), note)
 
 
 def _completed(reader: Reader, timeline: Timeline, masks: Masks, fit: MaskFit) -> Masks:

@@ -49,20 +49,29 @@ class FindOverlays(Settings):
 
     def __call__(self, reader: Reader, timeline: Timeline, masks: Masks) -> Overlays:
         size = reader.info.width, reader.info.height
-        search = partial(_search, reader, masks, timeline.pts, timeline.picture or Box(0, 0, *size))
-        return Overlays(timeline.shots if self.keep else (), size, search)
+        return Overlays(timeline.shots if self.keep else (), size, partial(_search, reader, masks, timeline))
 
 
-def _search(reader: Reader, masks: Masks, pts: np.ndarray, picture: Box, start: int, stop: int) -> list[Overlay]:
-    """The overlays of the frames start:stop within the picture between black bars."""
+def _search(reader: Reader, masks: Masks, timeline: Timeline, start: int, stop: int) -> list[Overlay]:
+    """The overlays of the frames start:stop."""
     if sum(follows_object(masks.read(t, t + 2)) for t in range(start, stop - 1, TRIED)) < MOVING:
         return []
-    frames = []
-    for clip, of_clip in pieces(reader, masks, pts, start, stop):
-        frames += in_threads(lambda one: _small(*one, picture), zip(map(clip.frame, range(len(clip))), of_clip))
-    greys, small_masks = map(np.stack, zip(*frames))
+    greys, small_masks = small_pictures(reader, masks, timeline, start, stop)
+    picture = _picture(reader, timeline)
     sizes = greys.shape[:0:-1], (picture.width, picture.height)
     return [one.scaled(*sizes).moved(start, picture.x, picture.y) for one in find_overlays(greys, small_masks)]
+
+
+def small_pictures(reader: Reader, masks: Masks, timeline: Timeline, start: int, stop: int) -> list[np.ndarray]:
+    """The frames start:stop between their black bars, and their masks, as `find_overlays` takes them."""
+    frames, picture = [], _picture(reader, timeline)
+    for clip, of_clip in pieces(reader, masks, timeline.pts, start, stop):
+        frames += in_threads(lambda one: _small(*one, picture), zip(map(clip.frame, range(len(clip))), of_clip))
+    return [*map(np.stack, zip(*frames))]
+
+
+def _picture(reader: Reader, timeline: Timeline) -> Box:
+    return timeline.picture or Box(0, 0, reader.info.width, reader.info.height)
 
 
 def _small(frame: Clip, mask: np.ndarray, picture: Box) -> tuple[np.ndarray, np.ndarray]:

@@ -10,7 +10,8 @@ import numpy as np
 from vidinpaint.core.closed_groups import ClosedGroups
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.machine_memory import free_memory, machine_memory
-from vidinpaint.core.ranges import between
+from vidinpaint.core.numbering import ranges_in_words, ranges_of
+from vidinpaint.core.ranges import between, divided
 from vidinpaint.core.settings import Table, setting
 from vidinpaint.core.window import Plan, Window
 from vidinpaint.flow.downscaling import LONGEST, downscaling_steps
@@ -19,6 +20,7 @@ from vidinpaint.planning.copied_frames import frames_without_masks
 from vidinpaint.planning.timeline import Timeline
 from vidinpaint.planning.windows import MaskBoxes, WindowSettings, affordable_memory, make_windows, window_memory
 from vidinpaint.propagation.thin_parts import are_strokes
+from vidinpaint.stages.open_ends import OpenEnds
 from vidinpaint.video.readers import Reader
 
 
@@ -44,13 +46,17 @@ class MakePlan(WindowSettings):
         timeline: Timeline,
         closed_groups: ClosedGroups | None = None,
         mask_boxes: MaskBoxes | None = None,
+        open_ends: OpenEnds | None = None,
     ) -> Plan:
         """With the closed groups of the source: those in which nothing is masked are copied, and get no window.
 
         mask_boxes  of the masks with their shadows, which the crops must hold. Default: those of the masks
+        open_ends   at which shots are divided. Default: none
         """
         fitted = self.fitted()
-        notes = () if fitted == self else (_note(fitted.memory, self.memory),)
+        notes: tuple[str, ...] = () if fitted == self else (_note(fitted.memory, self.memory),)
+        if open_ends and (cuts := open_ends.between(0, len(timeline))):
+            timeline, notes = replace(timeline, shots=divided(timeline.shots, cuts)), (*notes, _open_note(cuts))
         windows = fitted.windows(reader, masks, mask_boxes, timeline, timeline.shots)
         if closed_groups is None or not np.array_equal(closed_groups.pts, timeline.pts):
             return Plan(timeline.pts, timeline.time_base, timeline.shots, windows, notes=notes)
@@ -93,6 +99,13 @@ class MakePlanWithBlocks(MakePlan):
 
     def _are_thick(self, masks: Masks, height: int, index: int) -> bool:
         return self.blocks and not are_strokes(masks.read(index, index + 1), height)
+
+
+def _open_note(cuts: Sequence[int]) -> str:
+    frames = f"frame{'s' * (len(cuts) > 1)} {ranges_in_words(ranges_of(cuts))}"
+    return (
+        f"masks begin or end at {frames}, but what they cover goes on beyond: mask all of its time to remove it there"
+    )
 
 
 def _note(memory: float, usual: float) -> str:

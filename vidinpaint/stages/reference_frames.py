@@ -19,6 +19,7 @@ from vidinpaint.masks.fringe import fringe_width
 from vidinpaint.masks.masks import Masks
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import in_threads
+from vidinpaint.planning.timeline import Timeline
 from vidinpaint.reference_frames.alignment import ShotFrame
 from vidinpaint.reference_frames.clean_plates import noise_of, parse_plates, plate_frame, plates_of_shot
 from vidinpaint.reference_frames.frame_selection import select_frames, with_glimpses
@@ -77,6 +78,7 @@ class CompleteReferenceFrames(UsesInpainters):
         reader: Reader,
         mask_fit: MaskFit,
         masks: Masks,
+        timeline: Timeline,
         plan: Plan,
         shot: int,
         shadow_search: ShadowSearch | None = None,
@@ -89,7 +91,7 @@ class CompleteReferenceFrames(UsesInpainters):
             with reader.reopen() as own_reader:
                 clips = [own_reader.read(plan.pts, index, index + 1) for index in selected]
                 passing: list[np.ndarray | None] = [None] * len(selected)
-                if mask_fit.follows:
+                if mask_fit.follows and any(map((masks.objects or masks).share, range(start, stop))):
                     found = steps("passing", partial(_passing, own_reader, masks, plan, shot), selected)
                     passing = [one for (one,) in found]
             if shadow_search and shadow_search.is_on and stop - start > 1:
@@ -99,7 +101,7 @@ class CompleteReferenceFrames(UsesInpainters):
             if shadow_search:
                 hidden = hidden | np.concatenate([shadow_search.overlays.covered(t, t + 1) for t in selected])
             frames = _shot_frames(clips, hidden, passing)
-            return [*frames, *self._plate_frames(reader, plan, shot, frames[0])]
+            return [*frames, *self._plate_frames(reader, timeline, plan, shot, frames[0])]
 
         return ReferenceSet(read, self._synthesis(), bool(self.clean_plates))
 
@@ -107,10 +109,12 @@ class CompleteReferenceFrames(UsesInpainters):
         """Inpaints what no reference frame shows."""
         return image_synthesis(self.method, self.options, self.detail, self.curation)
 
-    def _plate_frames(self, reader: Reader, plan: Plan, shot: int, frame: ShotFrame) -> list[ShotFrame]:
+    def _plate_frames(
+        self, reader: Reader, timeline: Timeline, plan: Plan, shot: int, frame: ShotFrame
+    ) -> list[ShotFrame]:
         """The clean plates of a shot, numbered like frames before it; frame: any one of the shot."""
         info, zero, (start, _) = reader.info, reader.locate(plan.pts).zero, plan.shots[shot]
-        begin, end = plan.with_unknown_beside(shot)
+        begin, end = timeline.between_cuts(start)
         first, last = ((int(plan.pts[index]) - zero) * info.time_base for index in (begin, end - 1))
         plates = plates_of_shot(parse_plates(self.clean_plates), first, last + 1 / info.rate)
         noise = noise_of(frame.pixels) if plates else 0.0
@@ -134,7 +138,8 @@ def _with_shadows(
 ) -> np.ndarray:
     """bool (n, H, W): the masks of some frames of a shot, with what the search finds."""
     found = {index: masks.read(index, index + 1) for index in selected}
-    searches = list(_searches(masks, plan, shot, sorted(index for index in selected if found[index].any())))
+    with_objects = sorted(index for index in selected if search.objects_in(index, found[index]).any())
+    searches = list(_searches(search.objects or masks, plan, shot, with_objects))
 
     def hidden_in(number: int) -> Arrays:
         group, seen = searches[number]

@@ -42,6 +42,7 @@ class ShadowSearch:
     tracked      whether the masks may have missed parts of the object
     overlays     which are no shadows, and may hide a part of one
     drawn        the masks as they were given, into which what is in front of the object cuts gaps
+    objects      the masks of what has a shadow, beside which the others are like overlays; None: all masks
     """
 
     picture: UprightPicture
@@ -51,6 +52,7 @@ class ShadowSearch:
     tracked: bool
     overlays: Overlays
     drawn: Masks
+    objects: Masks | None
     recent: RecentShadows = field(default_factory=RecentShadows, init=False, compare=False)
 
     @property
@@ -58,12 +60,16 @@ class ShadowSearch:
         """Whether anything is looked for."""
         return self.has_shadow or self.tracked
 
+    def objects_in(self, first: int, masks: np.ndarray) -> np.ndarray:
+        """bool (T, H, W): what has a shadow, of the masks bool (T, H, W) from the frame `first` on."""
+        return self.objects.read(first, first + len(masks)) if self.objects else masks
+
     def __call__(self, pieces: Iterable[tuple[Clip, np.ndarray]]) -> SmallShadows:
-        """Of two or more consecutive frames, in pieces with their masks bool (T, H, W), True = the object."""
+        """Of two or more consecutive frames, in pieces with their masks bool (T, H, W), True = inpaint."""
         picture = self.picture
         with one_opencv_thread():
-            first, exposure, (whole, masks, drawn) = self._small(pieces)
-            covered = picture.seen(self.overlays.covered(first, first + len(masks), picture.size))
+            first, exposure, (whole, masks, drawn, others) = self._small(pieces)
+            covered = others | picture.seen(self.overlays.covered(first, first + len(masks), picture.size))
             frames = whole.copy() if covered.any() else whole
             ground = Ground.of(frames, masks, covered)
             in_front = things_in_front(whole, drawn, ground.planes[0])
@@ -85,8 +91,9 @@ class ShadowSearch:
             gain = gain_of(shadows, frames, masks, ground)
             if gain is None:
                 found |= shadows
-        if ground.covered.any():  # what was interpolated is a shadow only where one goes on beside it
-            found &= ~ground.covered | dilate(found & ~ground.covered | masks, ACROSS)
+        if ground.covered.any():  # what was interpolated is a shadow where one, or its object, is beside it
+            shown = found & ~ground.covered
+            found = shown | ground.covered & dilate(shown | masks, ACROSS) & found.any((1, 2), keepdims=True)
         return found | masks & dilate(found, OVERLAP, "square"), gain
 
     def _small(self, pieces: Iterable[tuple[Clip, np.ndarray]]) -> tuple[int, Levels, list[np.ndarray]]:
@@ -96,7 +103,8 @@ class ShadowSearch:
         for clip, masks in pieces:
             firsts.append(clip.first)
             drawn = self.drawn.read(clip.first, clip.first + len(clip))
-            small += in_threads(lambda one: _small_frame(*one, size), zip(repeat(clip), count(), masks, drawn))
+            frames = zip(repeat(clip), count(), masks, self.objects_in(clip.first, masks), drawn)
+            small += in_threads(lambda one: _small_frame(*one, size), frames)
             thumbnails += thumbnails_of(clip, masks)
         pictures = [stacked(np.asarray, each) for each in zip(*small)]
         exposure = replace(exposure_of(thumbnails), vignetting=vignetting_of(thumbnails, Dis().between))
@@ -104,6 +112,10 @@ class ShadowSearch:
         return firsts[0], exposure, [*map(self.picture.seen, pictures)]
 
 
-def _small_frame(clip: Clip, t: int, mask: np.ndarray, drawn: np.ndarray, size: tuple[int, int]) -> list[np.ndarray]:
-    """Frame t at size (w, h), the pixels that hold anything of the object, and its mask as it was drawn."""
-    return [small_rgb(clip, t, size), small_mask(clip, mask, size), resized_mask(drawn, size) > 0.5]
+def _small_frame(
+    clip: Clip, t: int, mask: np.ndarray, objects: np.ndarray, drawn: np.ndarray, size: tuple[int, int]
+) -> list[np.ndarray]:
+    """Frame t at size (w, h), the pixels that hold anything of the objects, their masks as drawn, and other masks."""
+    small, others = small_mask(clip, objects, size), mask & ~objects
+    beside = small_mask(clip, others, size) & ~small if others.any() else np.zeros_like(small)
+    return [small_rgb(clip, t, size), small, resized_mask(drawn & objects, size) > 0.5, beside]

@@ -58,13 +58,20 @@ class ChooseShadows(Settings):
     phase: ClassVar[Phase] = "plan"
 
     def __call__(
-        self, reader: Reader, timeline: Timeline, given_masks: Masks, mask_fit: MaskFit, overlays: Overlays
+        self,
+        reader: Reader,
+        timeline: Timeline,
+        given_masks: Masks,
+        masks: Masks,
+        mask_fit: MaskFit,
+        overlays: Overlays,
     ) -> ShadowSearch:
         has_shadow = mask_fit.follows if self.when == "auto" else self.when != "never"
         info = reader.info
         picture = UprightPicture.of(info.width, info.height, timeline.picture, info.turn, SIZE)
+        objects = None if self.when == "always" else masks.objects
         return ShadowSearch(
-            picture, self.reach, has_shadow, self.when != "always", mask_fit.tracked, overlays, given_masks
+            picture, self.reach, has_shadow, self.when != "always", mask_fit.tracked, overlays, given_masks, objects
         )
 
 
@@ -78,12 +85,15 @@ class MakeRoomForShadows:
     def __call__(
         self, reader: Reader, timeline: Timeline, masks: Masks, shadow_search: ShadowSearch
     ) -> MaskBoxes | None:
+        objects = shadow_search.objects or masks
+
         def search(start: int, stop: int) -> list[Box | None]:
             found = replace(shadow_search, tracked=False)(pieces(reader, masks, timeline.pts, start, stop))
-            return [bounding_box(found.beside(t, masks.read(t, t + 1)).mask[0]) for t in range(start, stop)]
+            found = found._replace(drawn=objects)
+            return [bounding_box(found.beside(t, objects.read(t, t + 1)).mask[0]) for t in range(start, stop)]
 
         size = reader.info.width, reader.info.height
-        return ShadowRoom(masks, timeline.shots, size, search) if shadow_search.has_shadow else None
+        return ShadowRoom(masks, objects, timeline.shots, size, search) if shadow_search.has_shadow else None
 
 
 @dataclass(frozen=True)
@@ -103,9 +113,9 @@ class FindShadows:
         clip: Clip,
         object_mask: np.ndarray,
     ) -> Shadows:
-        if not shadow_search.is_on or len(clip) < 2 or not object_mask.any():
+        if not shadow_search.is_on or len(clip) < 2 or not shadow_search.objects_in(clip.first, object_mask).any():
             return Shadows(object_mask, object_mask)
-        frames = frames_in_view(masks, plan, window)
+        frames = frames_in_view(shadow_search.objects or masks, plan, window)
         view = wider_view(reader, masks, plan.pts, frames, clip, object_mask)
         found = shadow_search.recent.of(frames, lambda: shadow_search(view))
         return found.beside(clip.first, object_mask)

@@ -4,7 +4,7 @@ So a part of the clip can be computed again although a mask file has changed or 
 """
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import lru_cache
 
 import numpy as np
@@ -21,23 +21,32 @@ _SUFFIX = ".npz"
 
 @dataclass(frozen=True)
 class KeptMasks:
-    """The masks of the frames start:stop, in the file `name`, whose first mask is that of frame `first`."""
+    """The masks of the frames start:stop, in the file `name`, whose first mask is that of frame `first`.
+
+    objects  the name of such a file with `Masks.objects`. Default: there is none
+    """
 
     start: int
     stop: int
     first: int
     name: str
+    objects: str = ""
 
     def cut(self, start: int, stop: int) -> "Iterator[KeptMasks]":
         """Those of the frames start:stop, if there are any."""
         start, stop = max(start, self.start), min(stop, self.stop)
         if start < stop:
-            yield KeptMasks(start, stop, self.first, self.name)
+            yield replace(self, start=start, stop=stop)
 
 
 def keep_masks(folder: Folder, masks: Masks, ranges: Iterable[tuple[int, int]]) -> tuple[KeptMasks, ...]:
     """Store the masks of some ranges of frames, each in a file of its own."""
-    return tuple(KeptMasks(start, stop, start, _write(folder, masks.read(start, stop))) for start, stop in ranges)
+
+    def keep(start: int, stop: int) -> KeptMasks:
+        names = (_write(folder, one.read(start, stop)) for one in (masks, masks.objects) if one)
+        return KeptMasks(start, stop, start, *names)
+
+    return tuple(keep(*one) for one in ranges)
 
 
 def open_kept_masks(folder: Folder, kept: Sequence[KeptMasks], length: int, height: int, width: int) -> Masks:
@@ -63,7 +72,11 @@ def open_kept_masks(folder: Folder, kept: Sequence[KeptMasks], length: int, heig
         return Interval(one.start, one.stop, nothing, (("the kept mask", read),), 0)
 
     empty = [Interval(*gap, nothing, (), 0) for gap in between([(one.start, one.stop) for one in kept], length)]
-    return Masks(sorted([*empty, *map(interval, kept)], key=lambda one: one.start), [])
+    objects = None
+    if any(one.objects for one in kept):
+        of_objects = [replace(one, name=one.objects or one.name, objects="") for one in kept]
+        objects = open_kept_masks(folder, of_objects, length, height, width)
+    return Masks(sorted([*empty, *map(interval, kept)], key=lambda one: one.start), [], objects=objects)
 
 
 def _write(folder: Folder, masks: np.ndarray) -> str:

@@ -71,7 +71,8 @@ class KeptResult:
 
     def tidy(self, store: DiskStore) -> None:
         """Remove all files from the work folder that are not part of this result."""
-        store.folder.keep_only({RESULT_FILE, *(one.name for one in self.masks), *self.alignments})
+        masks = (name for one in self.masks for name in (one.name, one.objects) if name)
+        store.folder.keep_only({RESULT_FILE, *masks, *self.alignments})
 
     @classmethod
     def read(cls, store: DiskStore, output: str) -> "KeptResult | None":

@@ -83,7 +83,9 @@ def _mask_fit_json(fit: MaskFit) -> dict[str, Any]:
 
 def _mask_fit(written: dict[str, Any]) -> MaskFit:
     readers: dict[type, Callable[[Any], Any]] = {bool: bool, int: int, tuple: _ranges}
-    return MaskFit(**{name: readers[type(default)](written[name]) for name, default in asdict(MaskFit()).items()})
+    kinds = {name: type(default) for name, default in asdict(MaskFit()).items() if name != "groups"}
+    groups = tuple(map(_mask_fit, written.get("groups", ())))
+    return MaskFit(**{name: readers[kind](written[name]) for name, kind in kinds.items()}, groups=groups)
 
 
 def _plan_json(plan: Plan) -> dict[str, Any]:

@@ -18,7 +18,7 @@ def windows_of_span(
 ) -> Iterator[Window]:
     """Windows that own the frames start:stop and nothing else, in order, with frames around them as context.
 
-    values   of the plan phase of the whole clip, by name
+    values   of the plan phase of the whole clip, by name; the shots are those of its plan
     """
     planner = graph[PLAN]
     if not isinstance(planner, MakePlan):
@@ -26,7 +26,7 @@ def windows_of_span(
         raise SettingError("a pipeline with the stage MakePlan", actual, "Inpaint the whole clip again.")
     planner = planner.fitted()
     timeline: Timeline = values["timeline"]  # `MakePlan` reads it by this name
-    for shot, (first, last) in enumerate(timeline.shots):
+    for shot, (first, last) in enumerate(values[PLAN].shots):
         if start < last and first < stop:
             surrounded = max(first, start - planner.context), min(last, stop + planner.context)
             for window in planner.windows(reader, masks, values.get("mask_boxes"), timeline, [surrounded]):

@@ -1,6 +1,7 @@
 """`RedoSession`: computes a span of a finished result again, and puts it in the place of the old frames."""
 
-from collections.abc import Iterable, Sequence
+from bisect import bisect_right
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
@@ -13,7 +14,7 @@ import numpy as np
 from vidinpaint.core.errors import ClipError, SettingError
 from vidinpaint.core.graph import CHECKED, MARKS, MASKS, PLAN, SEGMENT
 from vidinpaint.core.progress import Progress
-from vidinpaint.core.ranges import Range, between
+from vidinpaint.core.ranges import Range, between, divided
 from vidinpaint.core.report import Report
 from vidinpaint.core.window import Plan, Window
 from vidinpaint.execution.checkpoints.fingerprint import content_of
@@ -29,13 +30,14 @@ from vidinpaint.execution.jobs.report_assembly import assemble_report
 from vidinpaint.execution.redo.new_windows import windows_of_span
 from vidinpaint.execution.redo.old_result import OldResult, replacement
 from vidinpaint.execution.redo.other_records import records_beside
-from vidinpaint.execution.redo.span_masks import with_masks
+from vidinpaint.execution.redo.span_masks import FIT, planned, with_masks
 from vidinpaint.execution.redo.surroundings import look_around, times_of
 from vidinpaint.execution.runners.stage_watch import WindowFacts
 from vidinpaint.execution.runners.threads import run_threads
 from vidinpaint.execution.runners.window_run import WindowRun
 from vidinpaint.execution.storage.inputs import local_copy
 from vidinpaint.execution.storage.places import stamp
+from vidinpaint.masks.fit import MaskFit
 from vidinpaint.masks.growing import grown
 from vidinpaint.video.files.encoding import Encoding
 from vidinpaint.video.readers import Reader, open_reader
@@ -81,6 +83,7 @@ class RedoSession:
             pts = self._kept.plan.pts if self._kept else times_of(reader)
             old.check_source(job.clip, reader, pts, span[0])
             values, notes = self._values(reader, pts, span)
+            values[PLAN] = replace(values[PLAN], shots=self._shots(values, span))
             windows = [*windows_of_span(self._graph, reader, values[MASKS], values, *span)]
             values[PLAN] = self._join(values[PLAN], windows, span)
             layer = None
@@ -140,14 +143,28 @@ class RedoSession:
             actual = f"{job.pipeline!r}, which un-blends marks"
             remedy = "Inpaint the whole clip again, with a time range behind the mask."
             raise SettingError("a pipeline that only inpaints, for other masks in a span", actual, remedy)
+        values = dict(kept.values)
         if job.masks:
-            others = with_masks(span, job.mask_specs(), graph, reader, kept.values, self._progress)[MASKS]
+            new = with_masks(span, job.mask_specs(), graph, reader, values, self._progress)
+            others = new[MASKS]
+            if FIT in values:  # the old masks hold around the span
+                values[FIT] = replace(MaskFit.of([values[FIT], new[FIT]]), groups=())
             notes = [*others.notes, *notes]
         elif grow := self._change.grow:
             others = old.edited((), lambda start, stop, masks: grown(masks, grow))
         names = graph.names("plan")
         up_to_masks = names[: names.index(MASKS) + 1]  # these lead to the masks, and need not be made again
-        return {**dict.fromkeys(up_to_masks, old.replaced(*span, others)), **kept.values}, notes
+        values = {**dict.fromkeys(up_to_masks, old.replaced(*span, others)), **values}
+        return planned(graph, reader, values, (), self._progress), notes
+
+    def _shots(self, values: Mapping[str, Any], span: Range) -> tuple[Range, ...]:
+        """Those of the old plan, divided at the open ends of new masks instead of those that they replace."""
+        shots: tuple[Range, ...] = values[PLAN].shots
+        if not (self._change.job.masks and values.get("open_ends")):
+            return shots
+        first, last = span if self._kept else (0, len(values[PLAN]))
+        old = [start for start, _ in shots if not first <= start <= last]
+        return divided(values["timeline"].shots, [*old, *values["open_ends"].between(first, last)])
 
     def _join(self, plan: Plan, new: Iterable[Window], span: Range) -> Plan:
         """The plan of the new result; the records of what stays are those of its windows from now on."""
@@ -158,7 +175,11 @@ class RedoSession:
             if record := known.get(window):
                 check = record.check and {**record.check, "window": number}
                 self._records[number] = replace(record, index=number, seconds={}, check=check)
-        numbered = tuple(replace(window, index=number) for number, window in enumerate(windows))
+        cuts = [start for start, _ in plan.shots[1:]]
+        numbered = tuple(
+            replace(window, index=number, shot=bisect_right(cuts, window.start))
+            for number, window in enumerate(windows)
+        )
         return replace(plan, windows=numbered, copied=between([(one.start, one.stop) for one in windows], len(plan)))
 
     def _compute(self, reader: Reader, old: OldResult, values: dict[str, Any], layer: LayerOutput | None) -> WindowRun:
@@ -208,7 +229,7 @@ class RedoSession:
         new = keep_masks(self._store.folder, values[MASKS], [span])
         replace(
             kept,
-            values={**kept.values, PLAN: values[PLAN]},
+            values={name: values[name] for name in kept.values},
             records=tuple(record for _, record in sorted(self._records.items())),
             masks=(*before, *new, *after),
         ).write(self._store)

@@ -16,7 +16,8 @@ from vidinpaint.masks.masks import Masks
 from vidinpaint.masks.specs import MaskSpec
 from vidinpaint.video.readers import Reader
 
-_OF_MASKS = "detections", "mask_fit"
+FIT = "mask_fit"
+_OF_MASKS = "detections", FIT
 """Values of the plan phase that are made from the masks, beside these themselves."""
 
 
@@ -29,15 +30,19 @@ def with_masks(
     values   of the plan phase by name, such as the timeline
     """
     timeline = values["timeline"]  # `MakePlan` reads it by this name
-    inputs: dict[str, Any] = {
-        "reader": reader,
-        "mask_specs": limited(specs, frames, timeline.pts, reader),
-        "progress": progress,
-    }
-    known = [name for name in graph.names("plan") if name in values and name not in _OF_MASKS]
-    made = graph.run("plan", {**values, **inputs}, lambda _: nullcontext(), keep=True, known=known)
+    known = {name: value for name, value in values.items() if name not in _OF_MASKS}
+    made = planned(graph, reader, known, limited(specs, frames, timeline.pts, reader), progress)
     masks: Masks = made[MASKS]
     masks.check_that_files_mark_something()
+    return made
+
+
+def planned(
+    graph: Graph, reader: Reader, known: Mapping[str, Any], specs: Sequence[MaskSpec], progress: Progress
+) -> dict[str, Any]:
+    """All values of the plan phase by name, of which some are known."""
+    inputs = {"reader": reader, "mask_specs": specs, "closed_groups": None, "progress": progress}
+    made = graph.run("plan", {**known, **inputs}, lambda _: nullcontext(), keep=True, known=known)
     return {name: made[name] for name in graph.names("plan")}
 
 

@@ -14,9 +14,9 @@ from vidinpaint.core.progress import Progress
 from vidinpaint.core.ranges import Range
 from vidinpaint.core.window import Plan
 from vidinpaint.execution.redo.span_masks import limited
+from vidinpaint.masks.groups import TRACK
 from vidinpaint.masks.specs import MaskSpec
 from vidinpaint.planning.timeline import Timeline
-from vidinpaint.stages.mask_fit import TRACK
 from vidinpaint.video.readers import Reader
 from vidinpaint.video.splicing.source_stream import shown_stamps
 

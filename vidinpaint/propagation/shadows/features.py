@@ -11,7 +11,7 @@ import numpy as np
 
 from vidinpaint.numerics.channels import channel_mean, lengths
 from vidinpaint.numerics.lower_parts import HALF, QUARTER, lower_parts
-from vidinpaint.numerics.resampling import block_means
+from vidinpaint.numerics.resampling import block_any, block_means
 from vidinpaint.numerics.threads import in_threads, stacked
 from vidinpaint.propagation.shadows.along_ground import BRIGHTER, COLOUR, DARKER, NEXT, SOON, WEIGHT, along_ground
 from vidinpaint.propagation.shadows.along_object import along_object, centres_of
@@ -31,11 +31,17 @@ class ShadowFeatures:
     frames  float32 (T, H, W, 3) RGB in [0, 1], upright and of the same exposure; not read under the masks
     masks   bool (T, H, W), True = the object
     flows   float32 (T - 1, h, w, 2) of the ground, in blocks: forward and backward, as in `FlowPair`
+    covered bool (T, H, W): where the frames were made up, and are not compared with others. Default: nowhere
     """
 
-    def __init__(self, frames: np.ndarray, masks: np.ndarray, flows: Sequence[np.ndarray]) -> None:
+    def __init__(
+        self, frames: np.ndarray, masks: np.ndarray, flows: Sequence[np.ndarray], covered: np.ndarray | None = None
+    ) -> None:
         self.centres, self._forward = centres_of(masks) / BLOCK, flows[0]
         self._pictures = pictures = stacked(lambda one: _picture(*one), zip(frames, masks))
+        if covered is not None and covered.any():
+            pictures = pictures.copy()
+            pictures[..., 3][block_any(covered, BLOCK)] = HIDDEN
         self._ways = in_threads(
             lambda way: along_ground(pictures[::way], flows[way < 0][::way], self.centres[::way])[::way], (1, -1)
         )

@@ -18,15 +18,18 @@ NEAR, FAR, MIN_CONTACT = (0, 3), (8, 14), 0.6
 BLACK, NOISE = 0.005, 0.03  # quantile of a frame that is its black, which haze and flat grading raise; added to both
 
 
-def shadow_gain(frames: np.ndarray, masks: np.ndarray, forward: np.ndarray, reach: int) -> np.ndarray | None:
+def shadow_gain(
+    frames: np.ndarray, masks: np.ndarray, forward: np.ndarray, reach: int, covered: np.ndarray | bool = False
+) -> np.ndarray | None:
     """float32 (T, H, W, 3), 1 beside the shadow; None unless it keeps its shape, or has that of the masks.
 
     frames   float32 (T, H, W, 3) RGB in [0, 1], of the same exposure
     masks    bool (T, H, W), True = the object
     forward  float32 (T - 1, H, W, 2): the flow of the ground, in pixels
     reach    pixels from the masks within which the shadow ends
+    covered  bool (T, H, W): where the frames were made up. Default: nowhere
     """
-    changes = ground_changes(frames, masks, forward, reach)
+    changes = ground_changes(frames, masks, forward, reach, covered)
     if changes is None:
         return None
     fits = partial(steady_shadow, changes, masks), partial(outline_shadow, changes, masks, reach)

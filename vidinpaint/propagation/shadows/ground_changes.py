@@ -62,27 +62,32 @@ class GroundChanges(NamedTuple):
         return bool(left.sum() < (1 - MIN_EXPLAINED) * without.sum() and in_most > MIN_EXPLAINED_IN_FRAME)
 
 
-def ground_changes(frames: np.ndarray, masks: np.ndarray, forward: np.ndarray, reach: int) -> GroundChanges | None:
+def ground_changes(
+    frames: np.ndarray, masks: np.ndarray, forward: np.ndarray, reach: int, covered: np.ndarray | bool = False
+) -> GroundChanges | None:
     """Up to `reach` pixels from the masks; None where no two frames in a row show ground beside one.
 
     frames   float32 (T, H, W, 3) RGB in [0, 1], of the same exposure
     masks    bool (T, H, W), True = the object
     forward  float32 (T - 1, H, W, 2): the flow of the ground, in pixels
+    covered  bool (T, H, W): where the frames were made up. Default: nowhere
     """
-    marked = np.asarray(masks.any((1, 2)))
+    marked, hidden = np.asarray(masks.any((1, 2))), masks | covered
     pairs = np.flatnonzero(marked[:-1] & marked[1:])
     chosen = pairs[np.linspace(0, len(pairs) - 1, min(MAX_PAIRS, len(pairs))).astype(int)]
-    of_pairs = in_threads(lambda t: _of_pair(frames[t : t + 2], masks[t : t + 2], forward[t], reach, t), chosen)
+    of_pairs = in_threads(
+        lambda t: _of_pair(frames[t : t + 2], hidden[t : t + 2], forward[t], dilate(masks[t], reach), t), chosen
+    )
     return GroundChanges(*map(np.concatenate, zip(*of_pairs))) if any(len(one.frame) for one in of_pairs) else None
 
 
-def _of_pair(frames: np.ndarray, masks: np.ndarray, flow: np.ndarray, reach: int, number: int) -> GroundChanges:
+def _of_pair(frames: np.ndarray, hidden: np.ndarray, flow: np.ndarray, near: np.ndarray, number: int) -> GroundChanges:
     first, second = (np.log(cv2.blur(np.maximum(frame, 0), (3, 3)) + np.float32(FLOOR)) for frame in frames)
-    change, clear = warped(second, flow) - first, ~dilate(masks, 2)
+    change, clear = warped(second, flow) - first, ~dilate(hidden, 2)
     grey = channel_mean(change)
     roughness = cv2.blur(np.square(grey - cv2.blur(grey, (3, 3))), (5, 5))
     stays_clear = warped(clear[1].astype(np.float32), flow, cv2.BORDER_CONSTANT) > 0.99
-    y, x = (STEP * each for each in np.nonzero((dilate(masks[0], reach) & clear[0] & stays_clear)[::STEP, ::STEP]))
+    y, x = (STEP * each for each in np.nonzero((near & clear[0] & stays_clear)[::STEP, ::STEP]))
     points, exposure = np.stack([x, y], 1).astype(np.float32), median(change[y, x]) if len(x) else 0
     variance = NOISE**2 + 4 * roughness[y, x].astype(np.float64)
     own = (change[y, x] - exposure).astype(np.float64)

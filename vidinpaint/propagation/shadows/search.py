@@ -22,7 +22,7 @@ def find_shadows(frames: np.ndarray, masks: np.ndarray, ground: Ground, reach: i
     frames  float32 (T, h, w, 3) RGB in [0, 1], upright and of the same exposure; two or more
     masks   bool (T, h, w), True = the object; not all empty
     """
-    features = ShadowFeatures(frames, masks, ground.in_blocks(masks, BLOCK))
+    features = ShadowFeatures(frames, masks, ground.in_blocks(masks, BLOCK), ground.covered)
     found = shadow_regions(shadow_probabilities(features), masks, ground_only)
     decided = found | repeated(features.uncovered, BLOCK, *masks.shape[1:])
     found |= shadow_stubs(frames, masks, decided, round(NEAR * masks.shape[1]))
@@ -35,4 +35,4 @@ def gain_of(shadows: np.ndarray, frames: np.ndarray, masks: np.ndarray, ground: 
     if np.count_nonzero(shadows & dilate(masks, 2 * reach, "square")) <= WITHIN * np.count_nonzero(shadows):
         return None
     flow = background_flow(ground.around, dilate(masks, reach) | shadows | ground.covered)
-    return shadow_gain(frames, masks, flow.forward, 2 * reach)
+    return shadow_gain(frames, masks, flow.forward, 2 * reach, ground.covered)

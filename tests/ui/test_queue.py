@@ -44,7 +44,7 @@ def ended(monkeypatch: pytest.MonkeyPatch) -> list[Run]:
 
 
 def removal(name: str) -> Removal:
-    return Removal(Path("clip.mp4"), Masks(Path("masks"), (), range(1), 1, 1, False), Path(name))
+    return Removal(Path("clip.mp4"), [Masks(Path("masks"), (), range(1), 1, 1, False)], Path(name))
 
 
 def filled(ended: list[Run]) -> Queue:

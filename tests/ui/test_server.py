@@ -12,6 +12,7 @@ import pytest
 from tests.ui.clips import CENTRES, write_clip
 from tests.ui.server import Client, running_server
 from vidinpaint.core.errors import SettingError
+from vidinpaint.ui.selection import Item
 from vidinpaint.ui.server import Server
 from vidinpaint.ui.session import Session
 
@@ -235,3 +236,11 @@ def test_a_port_in_use_is_named(client: Client) -> None:
 @pytest.mark.skipif(os.name == "nt", reason="no file modes")
 def test_the_temporary_folder_is_private(client: Client) -> None:
     assert client.session.folder.stat().st_mode & 0o077 == 0
+
+
+@pytest.mark.parametrize(("grow", "words"), [("auto", "--set=mask_fit.tracked=true"), (0, "--grow=0")])
+def test_objects_get_masks_of_their_own(opened: Client, tmp_path: Path, grow: str | int, words: str) -> None:
+    opened.post("draw", tool="box", points=[[20, 30], [60, 50]], frame=0, width=5, item=0)
+    opened.session._steps.append((*opened.session.selection, Item(9, "object")))
+    command = opened.post("command", output=str(tmp_path / "clean.mp4"), grow=grow)["command"]
+    assert f"--mask {tmp_path}/clean_masks --mask {tmp_path}/clean_mask.png {words} --keep-work" in command

@@ -12,6 +12,7 @@ from vidinpaint.ui.options import Options
 from vidinpaint.ui.output_names import free_name, full_path, masks_beside, plate_beside
 from vidinpaint.ui.proxies import Proxies
 from vidinpaint.ui.results import Result
+from vidinpaint.ui.selection import Selection, objects_apart
 from vidinpaint.ui.session import Session
 from vidinpaint.video.atomic_output import check_output
 from vidinpaint.video.containers.kinds import container_kind
@@ -31,11 +32,11 @@ def preview(session: Session, frame: int, options: Options) -> None:
     stop = clip.frame_at(clip.times[start] + PREVIEW_SECONDS) + 1
     step = -(-(stop - start) // MOST_PREVIEWED)
     frames = range(frame - (frame - start) // step * step, stop, step)  # the frame that is seen is one of them
-    masks = _masks(session, options, session.folder, frames)
+    masks = [_masks(session, part, options, session.folder, frames) for part in objects_apart(session.selection)]
     folder = session.folder / f"preview_{session.version}_{frame}"
     scale = min(1.0, work.PREVIEW_LONGEST / max(clip.width, clip.height))
     grow = None if options.grow is None else round(options.grow * scale)
-    small = replace(options, config="preview", grow=grow, codec=Options.codec)
+    small = replace(_for_tracked(session, options), config="preview", grow=grow, codec=Options.codec)
     plates = [str(plate.path) for plate in session.plates if not plate.is_limited]  # a preview has times of its own
     inputs = {**small.arguments(), "clean_plate": plates}
     arguments = {"clip": clip.path, "masks": masks, "folder": folder, "options": inputs}
@@ -104,33 +105,49 @@ def _planned(session: Session, output: str, options: Options) -> tuple[work.Remo
 
 def _inputs(session: Session, output: Path, options: Options) -> tuple[work.Removal, list[str]]:
     """A removal with what the page says, and the words for it."""
-    clip = session.opened()
-    only_areas = all(item.kind == "area" for item in session.selection)
-    place = session.places.get(_masks_key(session, output, options))
-    place = place or masks_beside(output, only_areas, session.places.values())
-    masks = _masks(session, options, place, range(len(clip)))
+    clip, masks, options = session.opened(), _placed_masks(session, output, options), _for_tracked(session, options)
     plates = {one: session.places.get((output, one.path)) or plate_beside(output, one) for one in session.plates}
     used = [f"{path}@{work.seconds(one.time)}" if one.is_limited else str(path) for one, path in plates.items()]
-    words = ["--mask", str(place), *options.words(), *(f"--clean-plate={one}" for one in used)]
+    words = [word for one in masks for word in ("--mask", str(one.path))]
+    words += [*options.words(), *(f"--clean-plate={one}" for one in used)]
     arguments = {**options.arguments(), "clean_plate": used} if used else options.arguments()
     places = {one.path: path for one, path in plates.items()}
     return work.Removal(clip.path, masks, output, places, arguments), words
 
 
+def _for_tracked(session: Session, options: Options) -> Options:
+    """Objects are removed as by `--mask track:...`, with the parts that were missed, unless a margin was chosen."""
+    if options.grow is None and any(item.kind == "object" for item in session.selection):
+        return replace(options, settings=("mask_fit.tracked=true", *options.settings))
+    return options
+
+
+def _placed_masks(session: Session, output: Path, options: Options) -> list[work.Masks]:
+    """Those of the whole clip, beside the output."""
+    masks: list[work.Masks] = []
+    for number, part in enumerate(objects_apart(session.selection)):
+        taken = [*session.places.values(), *(one.path for one in masks)]
+        place = session.places.get(_masks_key(session, output, options, number))
+        place = place or masks_beside(output, all(item.kind == "area" for item in part), taken)
+        masks.append(_masks(session, part, options, place, range(len(session.opened()))))
+    return masks
+
+
 def _keep_places(session: Session, removal: work.Removal, options: Options) -> None:
     """The same inputs for the same output stay where they are, so that a run that was stopped can be continued."""
-    session.places[_masks_key(session, removal.output, options)] = removal.masks.path
+    for number, masks in enumerate(removal.masks):
+        session.places[_masks_key(session, removal.output, options, number)] = masks.path
     session.places.update({(removal.output, source): place for source, place in removal.plates.items()})
     if layer := removal.options.get("layer"):
         session.places[removal.output, "layer"] = Path(layer)
 
 
-def _masks_key(session: Session, output: Path, options: Options) -> tuple[Any, ...]:
-    return output, session.version, options.grow is None
+def _masks_key(session: Session, output: Path, options: Options, number: int) -> tuple[Any, ...]:
+    return output, session.version, options.grow is None, number
 
 
-def _masks(session: Session, options: Options, path: Path, frames: range) -> work.Masks:
+def _masks(session: Session, part: Selection, options: Options, path: Path, frames: range) -> work.Masks:
     clip = session.opened()
-    if not session.selection:
+    if not part:
         raise MaskError("something that is marked", "nothing", "Mark what is to be removed first.")
-    return work.Masks(path, session.selection, frames, clip.height, clip.width, options.grow is None)
+    return work.Masks(path, part, frames, clip.height, clip.width, options.grow is None)

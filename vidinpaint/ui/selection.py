@@ -54,6 +54,13 @@ class Item:
 Selection = tuple[Item, ...]
 
 
+def objects_apart(selection: Selection) -> list[Selection]:
+    """The objects and the rest, if both mark something; else all. Only objects have shadows and missed parts."""
+    objects = tuple(item for item in selection if item.kind == "object")
+    rest = tuple(item for item in selection if item.kind != "object" and (item.area is None or item.area.any()))
+    return [objects, rest] if objects and rest else [selection]
+
+
 def selected_mask(
     selection: Iterable[Item], frame: int, height: int, width: int, widen_objects: bool = False
 ) -> np.ndarray:

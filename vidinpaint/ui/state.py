@@ -66,7 +66,7 @@ def _run(run: Run) -> dict[str, Any]:
     doubtful = sum(check["verdict"] == "bad" for check in run.report.checks) if run.report else 0
     return {
         "number": run.number, "state": run.state, "clip": run.removal.clip.name, "path": str(run.removal.clip),
-        "output": str(run.output), "is_file": run.output.is_file(), "frames": len(run.removal.masks.frames),
+        "output": str(run.output), "is_file": run.output.is_file(), "frames": len(run.removal.masks[0].frames),
         "job": run.job and _job(run.job), "error": run.error, "doubtful": doubtful,
     }  # fmt: skip
 

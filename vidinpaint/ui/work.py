@@ -1,7 +1,7 @@
 """The long work of the page, as functions that a `Job` runs: follow, find, write masks, remove."""
 
 import shutil
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from fractions import Fraction
 from pathlib import Path
@@ -88,13 +88,14 @@ def require_marked(is_marked: bool, masks: Masks) -> None:
 class Removal:
     """One run of `vidinpaint.inpaint`, or of `vidinpaint.redo`.
 
+    masks     one or two, see `objects_apart`
     plates    clean plates: where they are, and where they are kept beside the output
     options   its other arguments by name
     span      the frames to make again, such as "40-90"; empty for a whole result
     """
 
     clip: Path
-    masks: Masks
+    masks: Sequence[Masks]
     output: Path
     plates: Mapping[Path, Path] = field(default_factory=dict)
     options: Mapping[str, Any] = field(default_factory=dict)
@@ -103,7 +104,8 @@ class Removal:
 
 def write_inputs(removal: Removal, progress: Progress) -> None:
     """Write the masks and the clean plates, which the command line that the page shows names."""
-    removal.masks.write(progress)
+    for masks in removal.masks:
+        masks.write(progress)
     for source, place in removal.plates.items():
         with output_errors(place), atomic_output(place) as temporary:
             shutil.copyfile(source, temporary)
@@ -112,22 +114,20 @@ def write_inputs(removal: Removal, progress: Progress) -> None:
 def remove(removal: Removal, progress: Progress) -> Report:
     """Write the masks, and the clip without what they mark."""
     write_inputs(removal, progress)
+    masks = [str(one.path) for one in removal.masks]
     if removal.span:
-        masks = str(removal.masks.path)
         return redo(removal.output, removal.span, masks, progress=progress, **dict(removal.options))
-    return api.inpaint(
-        removal.clip, str(removal.masks.path), removal.output, progress=progress, **dict(removal.options)
-    )
+    return api.inpaint(removal.clip, masks, removal.output, progress=progress, **dict(removal.options))
 
 
-def preview(clip: Path, masks: Masks, folder: Path, options: Mapping[str, Any], progress: Progress) -> None:
+def preview(clip: Path, masks: Sequence[Masks], folder: Path, options: Mapping[str, Any], progress: Progress) -> None:
     """Write the frames of the masks without what they mark, in a small size, as images in a folder."""
     with open_reader(clip, strict=False) as reader:
         stamps = reader.stamps()
-        frames = np.stack([small_frame(reader, stamps, t, PREVIEW_LONGEST) for t in masks.frames])
+        frames = np.stack([small_frame(reader, stamps, t, PREVIEW_LONGEST) for t in masks[0].frames])
     size = frames.shape[2], frames.shape[1]
-    marked = np.stack([masks.small_mask(frame, size) for frame in masks.frames])
-    require_marked(bool(marked.any()), masks)
+    marked = [np.stack([one.small_mask(frame, size) for frame in one.frames]) for one in masks]
+    require_marked(bool(np.any(marked)), masks[0])
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir()
     for number, frame in enumerate(api.inpaint(frames, marked, progress=progress, **dict(options))):

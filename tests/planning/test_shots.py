@@ -1,5 +1,7 @@
 """Cuts, fades and dissolves are found; motion, flashes, jumping objects and exposure are not taken for cuts."""
 
+from collections.abc import Callable
+
 import cv2
 import numpy as np
 import pytest
@@ -67,6 +69,31 @@ def test_motion_is_no_cut(speed: float) -> None:
 def test_a_camera_that_jumps_on_is_no_cut() -> None:
     frames = _shot(3, 40, speed=3)
     assert _starts(np.delete(frames, range(20, 24), axis=0)) == []
+
+
+def test_a_camera_that_swings_by_a_third_of_the_picture_is_no_cut() -> None:
+    scenery = _scenery(3)
+    assert _starts(np.stack([scenery[:ROWS, x : x + COLUMNS] for x in (0, 2, 4, 46, 88, 130, 132, 134)])) == []
+
+
+def _between_bars(frames: np.ndarray) -> np.ndarray:
+    return np.pad(frames[:, :, :40], ((0, 0), (0, 0), (44, 44)))
+
+
+def _between_titles(frames: np.ndarray) -> np.ndarray:
+    page = np.full((len(frames), COLUMNS, ROWS), 16, np.uint8)
+    page[:, 12:20, 4:68] = page[:, 104:112, 4:68] = _scenery(99)[:8, :64]
+    page[:, 44:84] = frames[:, :40, :ROWS]
+    return page
+
+
+@pytest.mark.parametrize("framed", [_between_bars, _between_titles])
+def test_bars_hide_neither_cuts_nor_dissolves(framed: Callable[[np.ndarray], np.ndarray]) -> None:
+    first, second, third = (_scenery(seed)[None, ::3, ::3][:, :ROWS].repeat(50, 0) for seed in (15, 16, 17))
+    frames = np.concatenate([first[:10], _dissolve(second, third, 20, 16)])
+    cut, middle = _starts(framed(frames))
+    assert cut == 10
+    assert abs(middle - (10 + 28)) <= 3
 
 
 @pytest.mark.parametrize("length", [1, 2])

@@ -134,12 +134,13 @@ def test_properties_of_a_file(tmp_path, format, codec):
     assert info.colour.matrix == ("bt2020" if format.startswith("yuv") else "rgb")
 
 
-def test_thumbnails_keep_the_aspect(tmp_path):
+@pytest.mark.parametrize(("size", "expected"), [((96, 160), (24, 40)), ((160, 96), (40, 24))])
+def test_thumbnails_keep_the_aspect(tmp_path, size, expected):
     path = tmp_path / "clip.mp4"
-    write(path, Recipe(size=(96, 160)))
+    write(path, Recipe(size=size))
     with open_reader(path) as reader:
-        shapes = {frame.grey.shape for frame in reader.scan(height=24)}
-    assert shapes == {(24, 40)}
+        shapes = {frame.grey.shape for frame in reader.scan(side=24)}
+    assert shapes == {expected}
 
 
 def error_of(path: Path) -> str:

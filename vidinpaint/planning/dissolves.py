@@ -12,12 +12,13 @@ from dataclasses import dataclass
 
 import numpy as np
 
+from vidinpaint.planning.common_part import have_common_part
+from vidinpaint.planning.compared_pictures import compared_pictures
 from vidinpaint.planning.difference import far_difference, picture_difference
 
 SPANS = (10, 16, 26, 42)  # frames between the two ends that are compared
 INTERVAL = 2  # frames between two ends that are tried
-MIDDLE = 0.5
-POSITIONS = (MIDDLE, 0.25, 0.75)  # in a span, where mixtures are tested
+POSITIONS = (0, 0.25, 0.5, 0.75, 1)  # in a span: its ends, and where mixtures of them are tested
 MIN_DIFFERENCE = 0.6  # picture difference of the two ends
 MIN_HALF_DIFFERENCE = 0.4  # of the middle and one end; less is a camera that pans over something soft
 MAX_UNEXPLAINED = 0.3  # share of a frame's contrast that the mixture does not explain
@@ -38,33 +39,16 @@ class Dissolve:
     middle: int
 
 
-@dataclass(frozen=True)
-class _CentredFrame:
-    """grey float32 (h, w); `centred`: without its mean, flattened, float64; `power`: the mean square of that."""
-
-    grey: np.ndarray
-    centred: np.ndarray
-    power: float
-
-    @classmethod
-    def of(cls, grey: np.ndarray) -> "_CentredFrame":
-        centred = (grey - grey.mean()).ravel().astype(np.float64)
-        return cls(grey, centred, float(np.mean(centred * centred)))
-
-    def covariance(self, other: "_CentredFrame") -> float:
-        return float(np.mean(self.centred * other.centred))
-
-
 class DissolveDetector:
-    """Takes small grey frames in order, float32 (h, w), and holds those of the longest span."""
+    """Takes small grey frames in order, uint8 (h, w), and holds those of the longest span."""
 
     def __init__(self) -> None:
-        self._recent: deque[_CentredFrame] = deque(maxlen=SPANS[-1] + 1)
+        self._recent: deque[np.ndarray] = deque(maxlen=SPANS[-1] + 1)
         self._count = 0
         self._found: list[Dissolve] = []
 
     def feed(self, picture: np.ndarray) -> None:
-        self._recent.append(_CentredFrame.of(picture))
+        self._recent.append(picture)
         self._count += 1
         if self._count % INTERVAL:
             return
@@ -82,40 +66,46 @@ class DissolveDetector:
 
     def _test_span(self, span: int) -> None:
         """Add a dissolve if the last `span` frames are one, from the first to the last of them."""
-        offset = len(self._recent) - 1 - span
-        first, last = self._recent[offset], self._recent[-1]
-        power = (first.power * last.power) ** 0.5
-        if min(first.power, last.power) < MIN_CONTRAST**2 or first.covariance(last) > MAX_CORRELATION * power:
-            return
-        worst = 0.0
-        for position in POSITIONS:
-            one, other, unexplained = _mixture(self._recent[offset + round(position * span)], first, last)
-            worst = max(worst, unexplained)
-            smallest = MIN_WEIGHT if position == MIDDLE else -MIN_WEIGHT
-            if worst > MAX_UNEXPLAINED or min(one, other) < smallest or abs(one + other - 1) > MAX_SUM_ERROR:
-                return
-        if _difference(first, last) < MIN_DIFFERENCE:
-            return
-        half = self._recent[offset + span // 2]
-        if max(_difference(first, half), _difference(half, last)) < MIN_HALF_DIFFERENCE:
-            return
-        start = self._count - 1 - span
-        for middle in range(1, span):
-            one, other, _ = _mixture(self._recent[offset + middle], first, last)
-            if other > one:
-                self._found.append(Dissolve(worst, start, start + span, start + middle))
-                return
+        frames = list(self._recent)[-1 - span :]
+        tested = compared_pictures([frames[round(position * span)] for position in POSITIONS])
+        unexplained = _unexplained(tested)
+        if unexplained <= MAX_UNEXPLAINED and _scene_changes(*tested[::2]):
+            (one, other), _ = _mixtures(_covariances(compared_pictures(frames)))
+            start = self._count - 1 - span
+            self._found.append(Dissolve(unexplained, start, start + span, start + int(np.argmax(other > one))))
 
 
-def _difference(one: _CentredFrame, other: _CentredFrame) -> float:
+def _unexplained(pictures: list[np.ndarray]) -> float:
+    """The largest share of a picture's contrast that is no mixture of the first and the last; 1 if there is none."""
+    covariances = _covariances(pictures)
+    first, last = covariances[0, 0], covariances[-1, -1]
+    if min(first, last) < MIN_CONTRAST**2 or covariances[0, -1] > MAX_CORRELATION * (first * last) ** 0.5:
+        return 1.0
+    weights, unexplained = _mixtures(covariances)
+    are_mixed = weights.min() >= -MIN_WEIGHT and weights[:, len(pictures) // 2].min() >= MIN_WEIGHT
+    return float(unexplained.max()) if are_mixed and np.abs(weights.sum(0) - 1).max() <= MAX_SUM_ERROR else 1.0
+
+
+def _scene_changes(first: np.ndarray, middle: np.ndarray, last: np.ndarray) -> bool:
+    return (
+        _difference(first, last) >= MIN_DIFFERENCE
+        and max(_difference(first, middle), _difference(middle, last)) >= MIN_HALF_DIFFERENCE
+        and not have_common_part(first, last)
+    )
+
+
+def _difference(one: np.ndarray, other: np.ndarray) -> float:
     """How much of one frame does not occur in the other, allowing for motion and another exposure."""
-    return min(measure(one.grey, other.grey) for measure in (picture_difference, far_difference))
+    return min(measure(one, other) for measure in (picture_difference, far_difference))
 
 
-def _mixture(picture: _CentredFrame, first: _CentredFrame, last: _CentredFrame) -> tuple[float, float, float]:
-    """The weights of two frames that explain a third best, and the share of its contrast that remains unexplained."""
-    aa, bb, cc = first.power, last.power, picture.power
-    ab, ac, bc = first.covariance(last), first.covariance(picture), last.covariance(picture)
-    determinant = max(aa * bb - ab * ab, 1e-6)
-    one, other = (ac * bb - bc * ab) / determinant, (bc * aa - ac * ab) / determinant
-    return one, other, (cc - one * ac - other * bc) / (cc + NOISE)
+def _covariances(pictures: list[np.ndarray]) -> np.ndarray:
+    """float64 (N, N)."""
+    return np.cov([picture.ravel() for picture in pictures], bias=True)
+
+
+def _mixtures(covariances: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
+    """The weights (2, N) of the first and the last picture that explain each best; the share (N,) that they do not."""
+    with_ends, powers = covariances[[0, -1]], covariances.diagonal()
+    weights = np.linalg.lstsq(with_ends[:, [0, -1]], with_ends, rcond=None)[0]
+    return weights, (powers - (weights * with_ends).sum(0)) / (powers + NOISE)

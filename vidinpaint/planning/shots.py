@@ -17,15 +17,17 @@ from itertools import pairwise
 
 import numpy as np
 
+from vidinpaint.planning.common_part import have_common_part
+from vidinpaint.planning.compared_pictures import compared_pictures
 from vidinpaint.planning.difference import far_difference, picture_difference
 from vidinpaint.planning.dissolves import DissolveDetector
 
 CERTAIN_CUT = 0.5  # step
 POSSIBLE_CUT = 0.4  # step
+VIOLENT_MOTION = 0.25  # the step of pictures that differ more, but `have_common_part`
 CUT_RATIO = 3.0  # of a possible cut to the median step of its neighbours
 NEIGHBOURS = 3  # frames on each side
 MAX_FLASH = 2  # frames
-ROWS = 36  # of the pictures that are compared
 MAX_BLANK_CONTRAST = 3.0  # grey levels of standard deviation
 FADE_CONTEXT = 12  # frames; the last visible frame of a fade has under half the contrast of those before
 
@@ -35,7 +37,7 @@ Shots = tuple[tuple[int, int], ...]
 def find_shots(thumbnails: Iterable[np.ndarray]) -> Shots:
     """Half-open frame ranges, in order and without gaps; empty without frames.
 
-    thumbnails   uint8 grey (h, w), one per frame, all of one size, about 72 rows
+    thumbnails   uint8 grey (h, w), one per frame, all of one size, about 72 pixels on the shorter side
     """
     detector = ShotDetector()
     for grey in thumbnails:
@@ -54,13 +56,13 @@ class ShotDetector:
         self._dissolves = DissolveDetector()
 
     def feed(self, grey: np.ndarray) -> None:
-        """The next frame: uint8 (h, w), about 72 rows."""
-        picture = _reduced(grey)
-        self._steps.append(_step(self._recent[-1], picture) if self._recent else 0.0)
-        self._contrasts.append(float(picture.std()))
-        self._recent.append(picture)
+        """The next frame: uint8 (h, w), about 72 pixels on the shorter side."""
+        pictures = compared_pictures([self._recent[-1] if self._recent else grey, grey])
+        self._steps.append(_step(*pictures))
+        self._contrasts.append(float(pictures[1].std()))
+        self._recent.append(grey)
         self._find_flash()
-        self._dissolves.feed(picture)
+        self._dissolves.feed(grey)
 
     def shots(self) -> Shots:
         """The shots of the frames fed so far."""
@@ -80,7 +82,7 @@ class ShotDetector:
             frame = newest - distance
             if self._steps[frame] < POSSIBLE_CUT or frame in self._returns_after:
                 continue
-            if _step(self._recent[-2 - distance], self._recent[-1]) < POSSIBLE_CUT:
+            if _step(*compared_pictures([self._recent[-2 - distance], self._recent[-1]])) < POSSIBLE_CUT:
                 self._returns_after[frame] = distance
 
     def _cuts(self) -> tuple[set[int], set[int]]:
@@ -130,15 +132,8 @@ class ShotDetector:
 
 
 def _step(one: np.ndarray, other: np.ndarray) -> float:
-    """The difference of two pictures; the contrast is equalised only where that can matter, because it takes time."""
-    plain = picture_difference(one, other)
-    return plain if plain < POSSIBLE_CUT else min(plain, far_difference(one, other))
-
-
-def _reduced(grey: np.ndarray) -> np.ndarray:
-    """float32, about 36 rows: means of squares of pixels."""
-    factor = max(1, round(len(grey) / ROWS))
-    height, width = (max(1, side // factor) for side in grey.shape)
-    used = grey[: height * factor, : width * factor].astype(np.float32)
-    squares = used.reshape(height, len(used) // height, width, used.shape[1] // width)
-    return np.asarray(squares.mean(axis=(1, 3)))
+    """The difference of two pictures; the slower measures are taken only where they can matter."""
+    step = picture_difference(one, other)
+    if step >= POSSIBLE_CUT:
+        step = min(step, far_difference(one, other))
+    return VIOLENT_MOTION if step >= POSSIBLE_CUT and have_common_part(one, other) else step

@@ -76,9 +76,8 @@ def _picture(reader: Reader, timeline: Timeline) -> Box:
 
 def _small(frame: Clip, mask: np.ndarray, picture: Box) -> tuple[np.ndarray, np.ndarray]:
     """The picture of one frame, uint8 (h, w), and that of its mask bool (H, W)."""
-    height = round(picture.height * min(1, SIDE / min(picture.width, picture.height)))
     colours = frame.planes[: 3 if frame.format.kind == "rgb" else 1]
-    grey = thumbnail([plane[0, *picture.slices] for plane in colours], frame.format, height)
+    grey = thumbnail([plane[0, *picture.slices] for plane in colours], frame.format, SIDE)
     return grey, cv2.resize(mask[picture.slices].view(np.uint8), grey.shape[::-1], interpolation=cv2.INTER_NEAREST) > 0
 
 

@@ -57,7 +57,7 @@ class Scan:
             def luma(pts: int) -> np.ndarray:
                 frame = int(np.searchsorted(timeline.pts, pts))
                 clip = reader.read(timeline.pts, frame, frame + 1)
-                return thumbnail([plane[0] for plane in clip.planes], clip.format, clip.height)
+                return thumbnail([plane[0] for plane in clip.planes], clip.format, min(clip.width, clip.height))
 
             return replace(timeline, picture=bars.picture(luma) or inset.picture(luma))
 

@@ -21,7 +21,7 @@ class MaskVideo:
         self._reader = open_reader(path)
         self._lock = Lock()  # one thread reads windows ahead while others read the masks of reference frames
         base = self._reader.info.time_base
-        self._pts = np.array([scanned.pts for scanned in self._reader.scan(height=8)], np.int64)
+        self._pts = np.array([scanned.pts for scanned in self._reader.scan(side=8)], np.int64)
         self.times = [(int(pts) - int(self._pts[0])) * base for pts in self._pts]
         """Presentation time of each frame, in seconds after the first."""
 

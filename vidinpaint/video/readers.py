@@ -28,8 +28,8 @@ class Reader(Protocol):
     @property
     def info(self) -> VideoInfo: ...
 
-    def scan(self, height: int = 72) -> Iterator[ScannedFrame]:
-        """Every frame of the range in one pass, at most `height` rows high; then `info.notes` is complete.
+    def scan(self, side: int = 72) -> Iterator[ScannedFrame]:
+        """Every frame of the range in one pass, its shorter side at most `side`; then `info.notes` is complete.
 
         Raises `ClipError` where a source cannot be read at all, and for a strict reader where it is damaged.
         """

@@ -16,13 +16,14 @@ class ScannedFrame:
     grey: np.ndarray
 
 
-def thumbnail(planes: list[np.ndarray] | tuple[np.ndarray, ...], format: PixelFormat, height: int) -> np.ndarray:
-    """A grey image uint8 (h, w) of one frame, with h at most `height` and the aspect ratio of the frame.
+def thumbnail(planes: list[np.ndarray] | tuple[np.ndarray, ...], format: PixelFormat, side: int) -> np.ndarray:
+    """A grey image uint8 (h, w) of one frame, with its aspect ratio and a shorter side of at most `side` pixels.
 
     planes: (H, W) each. YUV gives its luma codes unchanged, RGB a mean with BT.601 weights.
     """
     rows, columns = planes[0].shape
-    size = (max(1, round(columns * height / rows)), height) if rows > height else (columns, rows)
+    scale = min(1, side / min(rows, columns))
+    size = round(scale * columns), round(scale * rows)
     colours = planes[:3] if format.kind == "rgb" else planes[:1]
     contiguous = [np.ascontiguousarray(plane) for plane in colours]  # OpenCV does not accept reversed rows
     small = [cv2.resize(plane, size, interpolation=cv2.INTER_AREA).astype(np.float32) for plane in contiguous]

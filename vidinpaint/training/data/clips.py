@@ -56,7 +56,7 @@ def _read(path: Path) -> np.ndarray:
     """uint8 (T, H, W, 3): the first frames of a clip, downscaled."""
     small: list[np.ndarray] = []
     with open_reader(path) as reader:
-        pts = np.array([scanned.pts for scanned in reader.scan(height=8)], np.int64)[:MAX_FRAMES]
+        pts = np.array([scanned.pts for scanned in reader.scan(side=8)], np.int64)[:MAX_FRAMES]
         for start in range(0, len(pts), CHUNK):
             frames = rgb8(reader.read(pts, start, min(start + CHUNK, len(pts))))
             scale = min(1.0, SHORT_SIDE / min(frames.shape[1:3]))

@@ -37,10 +37,10 @@ class ArrayReader:
             "", width, height, PixelFormat("gbrp", "rgb"), Colour("rgb", True), 1 / Fraction(rate), Fraction(rate)
         )
 
-    def scan(self, height: int = 72) -> Iterator[ScannedFrame]:
+    def scan(self, side: int = 72) -> Iterator[ScannedFrame]:
         begin, end = frame_range(self.start, self.end, self.info.rate, len(self._frames))
         for index in range(begin, end):
-            yield ScannedFrame(index, thumbnail(self._planes(index), self.info.format, height))
+            yield ScannedFrame(index, thumbnail(self._planes(index), self.info.format, side))
 
     def _planes(self, index: int) -> list[np.ndarray]:
         return list(cv2.split(np.ascontiguousarray(self._frames[index])))

@@ -72,14 +72,14 @@ class FileReader:
     def __exit__(self, *_: object) -> None:
         self.close()
 
-    def scan(self, height: int = 72) -> Iterator[ScannedFrame]:
+    def scan(self, side: int = 72) -> Iterator[ScannedFrame]:
         """Every frame of the range; see `Reader`."""
         if self.strict:
             self._check_complete()
         begin = self._zero + ceil((self.start or 0) / self.info.time_base)
         last = None if self.end is None else self._zero + ceil(self.end / self.info.time_base) - 1
         scanned = False
-        for frame in self.scan_part(begin, last, height):
+        for frame in self.scan_part(begin, last, side):
             scanned = True
             yield frame
         if not scanned:
@@ -90,7 +90,7 @@ class FileReader:
                 "Give another --start or --end, as a player shows the time.",
             )
 
-    def scan_part(self, begin: int, last: int | None, height: int = 72) -> Iterator[ScannedFrame]:
+    def scan_part(self, begin: int, last: int | None, side: int = 72) -> Iterator[ScannedFrame]:
         """Only the frames with the time stamps from begin to last, None: the end; `info.notes` are then about these."""
         decoder = Decoder(self.info.path)
         stamps, to_end = array("q"), False
@@ -106,7 +106,7 @@ class FileReader:
                 for name in named_side_data(frame):
                     side_data.setdefault(name, len(stamps))
                 stamps.append(pts)
-                yield ScannedFrame(pts, thumbnail(self._planes(frame), self._layout.format, height))
+                yield ScannedFrame(pts, thumbnail(self._planes(frame), self._layout.format, side))
             else:
                 to_end = True
             self._note(decoder, np.array(stamps, np.int64), to_end)

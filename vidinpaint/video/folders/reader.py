@@ -51,10 +51,10 @@ class FolderReader:
             notes=tuple(notes),
         )  # fmt: skip
 
-    def scan(self, height: int = 72) -> Iterator[ScannedFrame]:
+    def scan(self, side: int = 72) -> Iterator[ScannedFrame]:
         begin, end = frame_range(self.start, self.end, self.info.rate, len(self.files))
         for index in range(begin, end):
-            yield ScannedFrame(index, thumbnail(self._planes(index), self.info.format, height))
+            yield ScannedFrame(index, thumbnail(self._planes(index), self.info.format, side))
 
     def locate(self, pts: np.ndarray) -> SourceRange:
         numbers = numbers_of([file.stem for file in self.files])

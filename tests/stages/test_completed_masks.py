@@ -136,6 +136,12 @@ def test_masks_of_nothing_in_the_picture_are_not_late() -> None:
     np.testing.assert_array_equal(vidinpaint.inpaint(frames, masks, config="preview")[~masks], frames[~masks])
 
 
+def test_a_mask_that_runs_after_one_edge_is_not_late() -> None:
+    t, y, x = np.ogrid[:16, :H, :W]
+    frames = (pan(16, H, W, 0.0) * 10 + 200).astype(np.uint8) * (x < 90 + 4 * t)[..., None]
+    assert not planned(frames, np.hypot(x - 60 - 4 * t, y - 60) < 22)["mask_fit"].follows
+
+
 @pytest.mark.parametrize("fault", ["late", "jump"])
 def test_masks_are_completed_only_in_the_time_that_they_are_for(clip: np.ndarray, tmp_path: Path, fault: str) -> None:
     for number, mask in enumerate(discs(RADIUS, 2) if fault == "late" else jumping()):

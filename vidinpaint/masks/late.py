@@ -2,8 +2,9 @@
 
 They leave the front of the object standing. The outline of a mask lies on edges of the picture that it belongs to, and
 across plain areas in the pictures before and after. Of tight masks of seven real clips, moved by 1 to 3 frames, two
-thirds were recognised; those missed hardly move in the picture. Wide masks have no such outline, and need it less. None
-of 58 others was taken for late.
+thirds were recognised; those missed hardly move in the picture. Wide masks have no such outline, and need it less.
+
+Beside one strong edge, a mask of nothing may also fit better a few frames later. So the outline must be found there.
 """
 
 from collections.abc import Sequence
@@ -13,6 +14,7 @@ import numpy as np
 
 from vidinpaint.masks.carrying import Motion, ReadGrey, carried, enlarged, reduced, small
 from vidinpaint.masks.masks import Masks
+from vidinpaint.masks.matched_outline import outline_miss
 from vidinpaint.numerics.morphology import bounding_box, dilate, distance_outside
 from vidinpaint.numerics.threads import in_threads, one_opencv_thread
 
@@ -40,7 +42,7 @@ def lateness(masks: Masks, frames: Sequence[int], grey: ReadGrey) -> int:
         if around.any((1, 2)).all() and (around != around[MOST_LATE]).any():
             picture = small(grey(frame, frame + 1)[0])
             fits.append(outline_strengths(around, picture))
-            measured.append((reduced(around[MOST_LATE], picture) > 0, picture))
+            measured.append(([reduced(mask, picture) for mask in around], picture))
     if len(fits) < MIN_FRAMES:
         return 0
     gains = np.array(fits) / np.array(fits)[:, MOST_LATE, None]
@@ -48,8 +50,10 @@ def lateness(masks: Masks, frames: Sequence[int], grey: ReadGrey) -> int:
     clear = np.median(gains[:, best]) >= MIN_GAIN and np.mean(gains.argmax(1) == best) >= MIN_SHARE
     if not clear:
         return 0
-    narrower = np.array([_inner_strengths(*one) for one in measured]) / np.array(fits)[:, best, None]
-    return best - MOST_LATE if np.median(narrower, 0).max() < MIN_GAIN else 0
+    inner = np.array([_inner_strengths(shares[MOST_LATE] > 0, picture) for shares, picture in measured])
+    is_wide = np.median(inner / np.array(fits)[:, best, None], 0).max() >= MIN_GAIN
+    pictures, timely = zip(*((picture / np.float32(255), shares[best] > 0.5) for shares, picture in measured))
+    return 0 if is_wide or outline_miss(pictures, timely) is None else best - MOST_LATE
 
 
 def _inner_strengths(mask: np.ndarray, picture: np.ndarray) -> list[float]:

@@ -8,6 +8,7 @@ connected region better. Using only one of the two costs 1.4 and 0.4 dB.
 import cv2
 import numpy as np
 
+from vidinpaint.flow.captured_planes import free_captured
 from vidinpaint.flow.planar import fit_planar, planar_fields, planar_motion
 from vidinpaint.flow.unreliable_flow import NEAR
 from vidinpaint.numerics.channels import lengths
@@ -53,7 +54,9 @@ def background_planes(flow: np.ndarray, near: np.ndarray, known: np.ndarray | No
     Planes that hardly move there are exactly zero, which neither blurs nor drifts. known, the same: where it is
     trusted. Default: everywhere else.
     """
-    planes = fit_planar(flow, ~near if known is None else known)
+    known = ~near if known is None else known
+    planes = fit_planar(flow, known)
+    free_captured(planes, flow, known)
     sampled = near[:, ::SAMPLED, ::SAMPLED]
     length = lengths(planar_fields(planes, *sampled.shape[1:]))  # the parameters hold for any size of the picture
     mean = (length * sampled).sum((1, 2)) / np.maximum(sampled.sum((1, 2)), 1)

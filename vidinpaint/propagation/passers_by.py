@@ -22,7 +22,7 @@ from vidinpaint.propagation.propagate import LENIENT, STRICT, propagate_once
 CONTEXT = 12  # frames before the first and after the last disturbed one that are sources
 MIN_MOTION, AROUND = 1.0, 4  # pixels per frame over the ground, and pixels around what moves so
 AVERAGED = (7, 7)  # pixels, so that texture is no thing where the background beside a mask is only continued
-DIFFERENT, BESIDE = 20 / 255, 16  # of a thing from the background, and pixels into the mask that it may reach at rest
+DIFFERENT, BESIDE = 20 / 255, 16  # of a thing from the background, and samples of flow that it may reach in at rest
 FAINT, OPAQUE = 10 / 255, 50 / 255  # change of the background up to which it shows fully, and from which on not at all
 
 
@@ -48,7 +48,7 @@ def show_passers_by(
     if not (len(disturbed) and flow.with_passing):
         return
     read = slice(max(0, disturbed[0] - CONTEXT), min(len(masks), disturbed[-1] + CONTEXT + 1))
-    own_flow, hidden = flow.with_passing, masks[read].copy()
+    own_flow, hidden = flow.with_passing, masks[read]
     pixels, wanted = np.empty((*hidden.shape, 3), np.float32), np.zeros_like(hidden)
 
     def prepare(t: int) -> None:
@@ -56,15 +56,15 @@ def show_passers_by(
         pixels[number] = frames(t, Box(0, 0, *masks.shape[:0:-1]))
         if owned.start <= t < owned.stop:
             background = completed[t - owned.start]
-            pixels[number], hidden[number] = pixels_where(masks[t], background, pixels[number]), False
+            pixels[number] = pixels_where(masks[t], background, pixels[number])
             seen = channel_max(np.abs(cv2.blur(pixels[number] - background, AVERAGED))) > DIFFERENT
             moving = repeated(_moves(own_flow, flow, t), flow.step, *masks.shape[1:])
-            wanted[number] = masks[t] & region[t] & (dilate(moving, AROUND) | dilate(seen, BESIDE))
+            wanted[number] = masks[t] & region[t] & (dilate(moving, AROUND) | dilate(seen, BESIDE * flow.step))
 
     in_threads(prepare, range(read.start, read.stop))
     unknown, own_flow, strain = wanted.copy(), own_flow.cut(read), np.zeros(wanted.shape, np.uint8)
-    propagate_once(pixels, unknown, own_flow, STRICT, strain=strain, doubted=masks[read])  # from what was really seen
-    propagate_once(pixels, unknown, own_flow, LENIENT, strain=strain, doubted=hidden)
+    propagate_once(pixels, unknown, own_flow, STRICT, strain=strain, doubted=hidden)  # from what was really seen
+    propagate_once(pixels, unknown, own_flow, LENIENT, strain=strain, doubted=hidden & ~wanted)  # no background
     both = [(t - read.start, completed[t - owned.start]) for t in disturbed]
     in_threads(lambda one: _close(pixels[one[0]], unknown[one[0]], one[1], inpaint), both)
     reduce_flicker(pixels, wanted, own_flow)

@@ -41,16 +41,17 @@ def drop_stranded(
     masks    bool (T, H, W), True = inpaint; unknown: those of their pixels that were not found
     strain   see `drop_strained`; luma: see `full_size_luma.py`. Default: there is none
     """
-    samples = [each[:, :: flow.step, :: flow.step] for each in (pixels, masks, unknown)]
-    found = _stranded(*samples, flow)
+    pictures, hidden, missing = (each[:, :: flow.step, :: flow.step] for each in (pixels, masks, unknown))
+    found = _stranded(pictures, hidden, missing, flow)
     places = found.sum(0) >= MIN_FRAMES
     if np.count_nonzero(places) < MIN_AREA:
         return
-    colours, size = samples[0][found & places], masks.shape[1:]
+    colours, size = pictures[found & places], masks.shape[1:]
     way_in = repeated(dilate(places, WAY_IN), flow.step, *size)
 
     def drop(t: int) -> None:
-        dropped = masks[t] & repeated(_detached(*(each[t] for each in samples), places, colours), flow.step, *size)
+        detached = _detached(pictures[t], hidden[t], missing[t], places, colours)
+        dropped = masks[t] & repeated(detached, flow.step, *size)
         unknown[t] |= dropped
         strain[t][way_in] = np.where(unknown[t][way_in], 0, np.iinfo(strain.dtype).max)
         if luma is not None:

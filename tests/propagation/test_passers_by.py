@@ -112,9 +112,11 @@ def test_no_part_stays_of_a_thing_that_rests_in_most_frames_and_is_then_lifted()
     assert not result[38:].any()
 
 
-def test_no_bit_of_her_stays_behind() -> None:
+def test_no_bit_of_her_stays_behind(monkeypatch: pytest.MonkeyPatch) -> None:
     frames, _ = scene(speed=6)
     one_flow = ["layers.on=false", "flow.layers=false", "flow.correction=false"]
+    assert not red(inpainted(frames, settings=one_flow))[21:].any()
+    monkeypatch.setattr("vidinpaint.stages.propagate.drop_stranded", lambda *_: None)  # layers do without that
     assert red(inpainted(frames, settings=one_flow))[21:].sum() > 200
     assert not red(inpainted(frames, settings=["layers.on=false"]))[21:].any()
     assert not red(inpainted(frames))[21:].any()

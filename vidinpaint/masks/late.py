@@ -4,7 +4,7 @@ They leave the front of the object standing. The outline of a mask lies on edges
 across plain areas in the pictures before and after. Of tight masks of seven real clips, moved by 1 to 3 frames, two
 thirds were recognised; those missed hardly move in the picture. Wide masks have no such outline, and need it less.
 
-Beside one strong edge, a mask of nothing may also fit better a few frames later. So the outline must be found there.
+Beside one strong edge, a mask without an object may also fit another frame better: so its whole outline must match.
 """
 
 from collections.abc import Sequence
@@ -42,7 +42,7 @@ def lateness(masks: Masks, frames: Sequence[int], grey: ReadGrey) -> int:
         if around.any((1, 2)).all() and (around != around[MOST_LATE]).any():
             picture = small(grey(frame, frame + 1)[0])
             fits.append(outline_strengths(around, picture))
-            measured.append(([reduced(mask, picture) for mask in around], picture))
+            measured.append((frame, picture))
     if len(fits) < MIN_FRAMES:
         return 0
     gains = np.array(fits) / np.array(fits)[:, MOST_LATE, None]
@@ -50,10 +50,16 @@ def lateness(masks: Masks, frames: Sequence[int], grey: ReadGrey) -> int:
     clear = np.median(gains[:, best]) >= MIN_GAIN and np.mean(gains.argmax(1) == best) >= MIN_SHARE
     if not clear:
         return 0
-    inner = np.array([_inner_strengths(shares[MOST_LATE] > 0, picture) for shares, picture in measured])
-    is_wide = np.median(inner / np.array(fits)[:, best, None], 0).max() >= MIN_GAIN
-    pictures, timely = zip(*((picture / np.float32(255), shares[best] > 0.5) for shares, picture in measured))
-    return 0 if is_wide or outline_miss(pictures, timely) is None else best - MOST_LATE
+
+    def share(frame: int, picture: np.ndarray) -> np.ndarray:
+        return reduced(masks.read(frame, frame + 1)[0], picture)
+
+    inner = np.array([_inner_strengths(share(frame, picture) > 0, picture) for frame, picture in measured])
+    if np.median(inner / np.array(fits)[:, best, None], 0).max() >= MIN_GAIN:
+        return 0
+    late = best - MOST_LATE
+    timely = [share(frame + late, picture) > 0.5 for frame, picture in measured]
+    return 0 if outline_miss([picture / np.float32(255) for _, picture in measured], timely) is None else late
 
 
 def _inner_strengths(mask: np.ndarray, picture: np.ndarray) -> list[float]:

@@ -1,9 +1,9 @@
-"""`drop_stranded`: a part of a passer-by that has come to rest under a mask, while the rest of them has gone on.
+"""`drop_stranded`: removes a part of a passer-by that was left under a mask when the passer-by moved on.
 
-Flow that is completed under a mask falls gently from the speed of a thing to that of the ground. So a part is carried
-in without much strain, and stays for the rest of the shot. It is told by what it lacks: no frame shows the ground that
-it lies on, no known pixel around the mask has its colours, and nothing was found beside it. A thing that really stops
-there still reaches out of the mask, or is surrounded by more of itself.
+Under a mask, completed flow changes gradually from the speed of a thing to that of the ground. So a part of the thing
+can be carried in with little strain, and stay for the rest of the shot. Three signs identify it: no frame shows the
+ground under it, no known pixel around the mask has its colours, and the pixels beside it are still unknown. A thing
+that really stops there reaches out of the mask, or is surrounded by other propagated pixels.
 """
 
 from itertools import product

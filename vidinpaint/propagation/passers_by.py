@@ -35,7 +35,7 @@ def show_passers_by(
     owned: slice,
     inpaint: InpaintImage,
 ) -> None:
-    """Change the completed frames in place.
+    """Change the completed frames in place; beside the masks, too, whose chroma is computed from both sides.
 
     frames     reads T of them, of one exposure; masked pixels are never read
     masks      bool (T, H, W), True = inpaint
@@ -69,7 +69,7 @@ def show_passers_by(
     in_threads(lambda one: _close(pixels[one[0]], unknown[one[0]], one[1], inpaint), both)
     reduce_flicker(pixels, wanted, own_flow)
     for number, background in both:
-        background[:] = pixels_where(wanted[number], pixels[number], background)
+        background[:] = pixels_where(wanted[number] | ~hidden[number], pixels[number], background)
 
 
 def _moves(flow: FlowPair, ground: FlowPair, t: int) -> np.ndarray:

@@ -12,6 +12,7 @@ from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box, Window
 from vidinpaint.numerics.affine import from_blocks, translation
+from vidinpaint.numerics.channels import pixels_where
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.morphology import bounding_box, changed
 from vidinpaint.numerics.resampling import block_any
@@ -107,9 +108,11 @@ def _draw(layer: Layer, clip: Clip, mask: np.ndarray, result: Clip, t: int) -> N
         return push_pull(rgb_from_planes(clip.frame(t), box, masked[None])[0], ~masked)
 
     whole, frame = Box(0, 0, clip.width, clip.height), result.frame(clip.first + t - result.first)
-    wanted = mask[t] & layer.region(t, whole)
+    region = layer.region(t, whole)
+    wanted = mask[t] & region
     if box := bounding_box(wanted):
         box = box.expanded(MARGIN, MARGIN, clip.width, clip.height)
-        picture = rgb_from_planes(frame, box)
+        beside = (region & ~mask[t])[box.slices]  # in the result, these have got chroma of the background
+        picture = pixels_where(beside, read(t, box), rgb_from_planes(frame, box)[0])[None]
         layer.draw(t, box, wanted[box.slices], picture[0], read, whole)
         composite_into_planes(frame.planes, frame.format, frame.colour, box, picture, wanted[None, *box.slices])

@@ -1,0 +1,48 @@
+"""What crosses the border of a mask keeps its colour there, in a file whose chroma is shared by both sides.
+
+The background is completed without it, also beside the mask. Arrays have no such chroma, and cannot show this.
+"""
+
+from pathlib import Path
+
+import av
+import numpy as np
+
+import vidinpaint
+from tests.propagation.test_passers_by import MASKS, scene
+from tests.stages.test_layers import AS_GIVEN, street
+from vidinpaint.numerics.morphology import dilate
+
+
+def chroma_error(folder: Path, given: np.ndarray, masks: np.ndarray, thing: np.ndarray, *settings: str) -> float:
+    """Codes by which the red chroma of a thing is off at the border of the masks; given: uint8 RGB."""
+    clip, result = folder / "clip.mkv", folder / "result.mkv"
+    with av.open(str(clip), "w") as container:
+        stream = container.add_stream("ffv1", 25, width=given.shape[2], height=given.shape[1], pix_fmt="yuv420p")
+        for frame in given:
+            container.mux(stream.encode(av.VideoFrame.from_ndarray(frame, "rgb24")))
+        container.mux(stream.encode(None))
+    vidinpaint.inpaint(clip, masks, result, codec="ffv1", grow=0, settings=[*AS_GIVEN, *settings])
+    border = dilate(masks, 2) & dilate(~masks, 2) & ~dilate(~thing, 2)
+    assert border.sum() > 100
+    return float(np.abs(_red(result) - _red(clip))[border[:, ::2, ::2]].mean())
+
+
+def _red(path: Path) -> np.ndarray:
+    with av.open(str(path)) as container:
+        return np.array([frame.to_ndarray(format="yuv444p")[2, ::2, ::2] for frame in container.decode(video=0)], int)
+
+
+def eight_bits(frames: np.ndarray) -> np.ndarray:
+    return np.rint(255 * frames).astype(np.uint8)
+
+
+def test_somebody_with_a_flow_of_her_own(tmp_path: Path) -> None:
+    frames, walker = scene()
+    assert chroma_error(tmp_path, eight_bits(frames), MASKS, walker, "layers.on=false") < 4  # was 49
+
+
+def test_somebody_who_is_drawn_as_a_layer(tmp_path: Path) -> None:
+    frames, walker, masks = street()
+    frames[walker, 0] += 0.5
+    assert chroma_error(tmp_path, eight_bits(frames), masks, walker) < 4  # was 26

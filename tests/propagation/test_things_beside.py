@@ -1,12 +1,14 @@
 """Things beside an object: parts of it that its masks have missed, and others that pass by."""
 
 import numpy as np
+import pytest
 
 import vidinpaint
 from tests.scenes import box_masks, pan
 from vidinpaint.propagation.missed_parts import missed_parts
 from vidinpaint.propagation.shadows.ground import Ground
 from vidinpaint.propagation.things_beside import ThingsBeside
+from vidinpaint.propagation.usual_background import usual_background
 
 T, H, W = 12, 120, 160
 GROUND = pan(T, H, W, 0.0)
@@ -73,3 +75,35 @@ def test_a_racket_is_a_part_though_it_moves_over_the_ground_like_a_passer_by() -
     racket = box_masks(20, H, W, (90, 40, 13, 40))
     frames = np.where((racket | masks)[..., None], pan(20, H, W, 0.0, seed=5), ground)
     assert missed_parts(frames, masks, Ground.of(frames, masks, np.zeros_like(masks)))[racket].mean() > 0.9
+
+
+def waving(camera: float) -> tuple[np.ndarray, np.ndarray, np.ndarray]:
+    """Frames, masks and the hand of somebody who stands still, and waves."""
+    frames, (masks, hand) = 0.4 + 0.6 * pan(T, H, W, camera), np.zeros((2, T, H, W), bool)
+    for t in range(T):
+        x = 70 - round(camera * t)
+        masks[t, 30:90, x : x + 30], hand[t, 30 + 4 * t : 35 + 4 * t, x + 30 : x + 36] = True, True
+    frames[masks | hand] = 0
+    return frames, masks, hand
+
+
+@pytest.mark.parametrize("camera", [0.0, 1.0])
+def test_the_hand_of_somebody_who_never_leaves_her_place_is_found(camera: float) -> None:
+    frames, masks, hand = waving(camera)
+    parts = missed_parts(frames, masks, Ground.of(frames, masks, np.zeros_like(masks)))
+    assert parts[hand].mean() > 0.9
+    assert parts.sum() < 3 * hand.sum()
+
+
+def test_a_frame_that_shows_something_else_has_no_usual_background() -> None:
+    frames, masks, _ = waving(0.0)
+    frames[3], rest = OBJECT[0], np.zeros((T - 1, H, W, 2), np.float32)
+    _, known = usual_background(frames, masks, ~masks, rest, rest)
+    assert not known[3].any()
+    assert np.array_equal(known[4], ~masks[4])
+
+
+def test_a_faint_part_is_found_and_a_large_faint_shadow_hides_no_foot() -> None:
+    racket, foot, shadow = (box_masks(T, H, W, box) for box in ((90, 35, 8, 8), (62, 70, 8, 12), (50, 70, 50, 20)))
+    frames = GROUND + np.float32(0.04) * (racket | shadow)[..., None] + np.float32(0.3) * foot[..., None]
+    assert ThingsBeside(frames, GROUND, MASKS, ~MASKS).missed_parts()[racket | foot].mean() > 0.9

@@ -4,16 +4,19 @@ import cv2
 import numpy as np
 
 from vidinpaint.flow.estimate import background_flow, passing_by
+from vidinpaint.numerics.channels import pixels_where
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.propagation.propagate import STRICT, propagate_once
 from vidinpaint.propagation.resting import propagate_at_rest
 from vidinpaint.propagation.shadows.ground import Ground
 from vidinpaint.propagation.things_beside import ThingsBeside, apart
+from vidinpaint.propagation.usual_background import usual_background
 
 REACH = 0.12  # of one round, relative to the height of the picture
 ROUNDS = 2  # the second one follows long parts, and no longer takes them for background
 FEW = 0.002  # of the masks; where no more is found near the limit of the reach, nothing goes on beyond it
+HARDLY = 0.01  # of the pixels that are compared; so few are not worth a second way to their background
 
 
 def missed_parts(frames: np.ndarray, masks: np.ndarray, ground: Ground) -> np.ndarray:
@@ -27,19 +30,35 @@ def missed_parts(frames: np.ndarray, masks: np.ndarray, ground: Ground) -> np.nd
     for _ in range(ROUNDS):
         joined = masks | found
         near = dilate(joined, reach)
-        unknown = near | others | ground.covered
-        pixels = _blanked(frames, unknown)
-        propagate_at_rest(pixels, unknown)
-        missing = unknown & ~joined & searched  # what is under the masks is not compared
-        if missing.any():
-            propagate_once(pixels, missing, background_flow(ground.around, unknown), STRICT, doubted=unknown)
-        seen = near & searched & ~joined & ~others & ~missing
-        found |= ThingsBeside(frames, pixels, joined, seen).missed_parts() & ~others
+        wanted = near & searched & ~joined & ~others
+        pixels, missing = _background(frames, ground, joined | others, near | others, wanted)
+        found |= ThingsBeside(frames, pixels, joined, wanted & ~missing).missed_parts() & ~others
         far = found & ~dilate(joined, reach * 3 // 4)
         if np.count_nonzero(far) <= FEW * np.count_nonzero(masks):
             break
         searched &= dilate(far, reach, "square")
     return found
+
+
+def _background(
+    frames: np.ndarray, ground: Ground, hidden: np.ndarray, doubted: np.ndarray, wanted: np.ndarray
+) -> tuple[np.ndarray, np.ndarray]:
+    """Frames with the background in the wanted pixels, and those of them where it is not known; masks bool (T, h, w).
+
+    It comes from frames in which the place is not doubted, or else it is the usual one of those that do not hide it.
+    """
+    unknown = doubted | ground.covered
+    pixels = _blanked(frames, unknown)
+    propagate_at_rest(pixels, unknown)
+    missing = unknown & wanted
+    if not missing.any():
+        return pixels, missing
+    flow = background_flow(ground.around, unknown)
+    propagate_once(pixels, missing, flow, STRICT, doubted=unknown)
+    if np.count_nonzero(missing) <= HARDLY * np.count_nonzero(wanted):
+        return pixels, missing
+    usual, known = usual_background(frames, hidden | ground.covered, missing, flow.forward, flow.backward)
+    return pixels_where(known, usual, pixels), missing & ~known
 
 
 def _blanked(frames: np.ndarray, hidden: np.ndarray) -> np.ndarray:

@@ -17,7 +17,9 @@ from vidinpaint.numerics.morphology import bounding_box, dilate, parts_at
 from vidinpaint.numerics.threads import in_threads, stacked
 
 AVERAGED = 3  # pixels; size of the neighbourhoods that are compared
-MIN_DIFFERENCE, MIN_RATIO = 0.05, 4.0  # of the most different colour: at least, and relative to the median around
+MIN_RATIO = 4.0  # of a difference to the median around
+MIN_DIFFERENCES = 0.05, 0.03
+"""Of the most different colour. The second finds a racket; alone, it would join a foot to a shadow that is too large."""
 APART = 6  # pixels between the mask and what is surely not a part of the object
 SAME = 0.5  # least share of a thing that was at the same place in the frame before or after
 MAX_AREA = 0.35  # of a part, relative to the object; who walks past is larger
@@ -34,13 +36,12 @@ class ThingsBeside:
     """
 
     def __init__(self, frames: np.ndarray, background: np.ndarray, masks: np.ndarray, seen: np.ndarray) -> None:
-        self._of_frame = _recognised(
-            in_threads(lambda one: _differing(*one), zip(frames, background, seen & ~masks)), masks
-        )
+        differing = stacked(lambda one: _differing(*one), zip(frames, background, seen & ~masks))
+        self._by_difference = [_recognised(things, masks) for things in differing.swapaxes(0, 1)]
 
     def missed_parts(self) -> np.ndarray:
         """bool (T, H, W): a foot, a hand, a tail that touches the masks, without the masks."""
-        return stacked(_Things.missed_parts, self._of_frame)
+        return reduce(np.logical_or, (stacked(_Things.missed_parts, things) for things in self._by_difference))
 
 
 def apart(things: np.ndarray, masks: np.ndarray) -> np.ndarray:
@@ -90,13 +91,13 @@ def _recognised(things: Iterable[np.ndarray], masks: np.ndarray, apart: int = AP
 
 
 def _differing(frame: np.ndarray, background: np.ndarray, compared: np.ndarray) -> np.ndarray:
-    """bool (H, W): where a frame is not as its background, of what is compared."""
-    differing, box = compared.copy(), bounding_box(compared)
+    """bool (2, H, W): where a frame is not as its background, of what is compared; by each of `MIN_DIFFERENCES`."""
+    differing, box = np.stack([compared] * len(MIN_DIFFERENCES)), bounding_box(compared)
     if box:
         region = box.expanded(AVERAGED, AVERAGED, *compared.shape[::-1]).slices
         difference = _difference(frame[region], background[region], compared[region])
         usual = float(median(difference[compared[region]]))
-        differing[region] &= difference > max(MIN_DIFFERENCE, MIN_RATIO * usual)
+        differing[:, *region] &= np.stack([difference > max(least, MIN_RATIO * usual) for least in MIN_DIFFERENCES])
     return differing
 
 

@@ -68,7 +68,7 @@ class Scan:
                 timelines = [timeline(reader.scan_part(int(pts[start]), int(pts[stop - 1]))) for start, stop in parts]
                 if all(np.array_equal(one.pts, pts[slice(*part)]) for one, part in zip(timelines, parts)):
                     return with_picture(joined(timelines, parts, pts, reader.info.time_base))
-        return with_picture(timeline(reader.scan()))
+        return with_picture(timeline(reader.scan(keep=True) if isinstance(reader, FileReader) else reader.scan()))
 
 
 def _around_masks(specs: Sequence[MaskSpec], groups: ClosedGroups, reader: FileReader) -> tuple[Range, ...]:

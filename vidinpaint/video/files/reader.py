@@ -20,6 +20,7 @@ from vidinpaint.video.files.decoder import Decoder, ShapeError, Stamped
 from vidinpaint.video.files.demuxing import decoding_errors
 from vidinpaint.video.files.probing import probe
 from vidinpaint.video.files.reading_notes import clock_notes, end_notes, frame_notes, gap_notes
+from vidinpaint.video.files.short_clip import ShortClip
 from vidinpaint.video.files.tag_encoding import tag_note
 from vidinpaint.video.files.truncation import announced_seconds, is_truncated
 from vidinpaint.video.info import SourceRange
@@ -57,13 +58,16 @@ class FileReader:
         self._frames: Iterator[Stamped] | None = None
         self._position = 0
         self._last: Clip | None = None
+        self._short = ShortClip()
         self.side_data: dict[str, int] | None = None
 
     def reopen(self) -> "FileReader":
-        return FileReader(self.info.path, self.start, self.end, self.strict)
+        other = FileReader(self.info.path, self.start, self.end, self.strict)
+        other._short = self._short
+        return other
 
     def close(self) -> None:
-        self._frames = self._last = None
+        self._frames, self._last, self._short = None, None, ShortClip()
         self._decoder.close()
 
     def __enter__(self) -> "FileReader":
@@ -72,14 +76,14 @@ class FileReader:
     def __exit__(self, *_: object) -> None:
         self.close()
 
-    def scan(self, side: int = 72) -> Iterator[ScannedFrame]:
-        """Every frame of the range; see `Reader`."""
+    def scan(self, side: int = 72, keep: bool = False) -> Iterator[ScannedFrame]:
+        """Every frame of the range; see `Reader`. keep: whether a `ShortClip` is kept for `read`. Default: False."""
         if self.strict:
             self._check_complete()
         begin = self._zero + ceil((self.start or 0) / self.info.time_base)
         last = None if self.end is None else self._zero + ceil(self.end / self.info.time_base) - 1
         scanned = False
-        for frame in self.scan_part(begin, last, side):
+        for frame in self.scan_part(begin, last, side, keep):
             scanned = True
             yield frame
         if not scanned:
@@ -90,7 +94,7 @@ class FileReader:
                 "Give another --start or --end, as a player shows the time.",
             )
 
-    def scan_part(self, begin: int, last: int | None, side: int = 72) -> Iterator[ScannedFrame]:
+    def scan_part(self, begin: int, last: int | None, side: int = 72, keep: bool = False) -> Iterator[ScannedFrame]:
         """Only the frames with the time stamps from begin to last, None: the end; `info.notes` are then about these."""
         decoder = Decoder(self.info.path)
         stamps, to_end = array("q"), False
@@ -105,11 +109,15 @@ class FileReader:
                     self._check_undamaged(decoder)
                 for name in named_side_data(frame):
                     side_data.setdefault(name, len(stamps))
+                planes = self._planes(frame)
+                if keep:
+                    self._short.add(len(stamps), planes, len(self._clock.stamps))
                 stamps.append(pts)
-                yield ScannedFrame(pts, thumbnail(self._planes(frame), self._layout.format, side))
+                yield ScannedFrame(pts, thumbnail(planes, self._layout.format, side))
             else:
                 to_end = True
             self._note(decoder, np.array(stamps, np.int64), to_end)
+            self._short.finish(np.array(stamps, np.int64), not (decoder.concealed or decoder.damaged))
             self.side_data = side_data
         except ClipError as error:
             end = self._seconds(stamps[-1] if stamps else self._first)
@@ -204,6 +212,8 @@ class FileReader:
             return self._last.cut(start, stop)
         window_pts = np.asarray(pts[start:stop], np.int64)
         format, shape = self.info.format, (self.info.height, self.info.width)
+        if kept := self._short.planes(window_pts):
+            return Clip(kept, format, self.info.colour, window_pts, self.info.time_base, start)
         planes = tuple(
             np.empty((len(window_pts), *format.plane_shape(index, *shape)), format.dtype)
             for index in range(format.colour_planes + format.alpha)
@@ -217,6 +227,7 @@ class FileReader:
     def forget_before(self, index: int) -> None:
         """See `Reader`."""
         self._last = self._last.tail(index) if self._last else None
+        self._short.forget_before(index)
 
     def _take_overlap(self, start: int, planes: tuple[np.ndarray, ...]) -> int:
         """Copy the kept frames from `start` on and count them; all kept ones are freed before new ones take memory."""

@@ -19,6 +19,7 @@ FLAT, TINY = np.float32(0.01), np.float32(1e-6)  # added to squared gradients, a
 SLOPING = np.float32(3e-4)  # squared slope of the flow up to which it is continued evenly, and not in steps
 ONE = np.float32(1)
 BORDER = 2  # pixels, as far as second derivatives reach
+PIECE = 2048  # pixels by which the sweeps advance at a time
 PAGE, LINE = 1024, 16  # numbers in a page of memory, and in a line of the cache
 DERIVATIVES = ((0, 12, 0), (1, 12, 1), (3, 0, 0), (4, 0, 1), (5, 1, 1), (6, 2, 0), (7, 2, 1))
 """x, y, xx, xy, yy, xt, yt: the plane of each, the plane that it is taken of, and whether downwards."""
@@ -91,9 +92,7 @@ def _refine(given, system, flow, other, row, rounds):  # type: ignore[no-untyped
     for _ in range(rounds):
         _weigh_links(given[9], flow[0], flow[1], system[5], system[6], row)
         _weigh_data(given, flow, system, row)
-        for sweep in range(SWEEPS):
-            _relax(system, flow, other, row, OMEGA if sweep else ONE)
-            flow, other = other, flow
+        _sweep(system, flow, other, np.int64(row))
 
 
 @vector_inner
@@ -138,9 +137,21 @@ def _weigh_data(given, flow, system, row):  # type: ignore[no-untyped-def]
 
 
 @vector_inner
-def _relax(system, flow, older, row, omega):  # type: ignore[no-untyped-def]
+def _sweep(system, flow, other, row):  # type: ignore[no-untyped-def]
+    """All sweeps move down together, each a row behind the one before: so what they read is still in the cache."""
+    end = flow.shape[1] - row
+    for front in range(row, end + SWEEPS * row, PIECE):
+        for sweep in range(SWEEPS):
+            first = front - sweep * row
+            start, stop = np.uint64(max(first, row)), np.uint64(min(max(first + PIECE, 0), end))
+            _relax(system, flow, other, start, stop, np.uint64(row), OMEGA if sweep else ONE)
+            flow, other = other, flow
+
+
+@vector_inner
+def _relax(system, flow, older, start, stop, row, omega):  # type: ignore[no-untyped-def]
     """One sweep from `flow` into `older`: red-black over-relaxation, with both colours done in every sweep."""
-    for k in range(row, np.uint64(flow.shape[1]) - row):
+    for k in range(start, stop):
         left, right, above, below = k - np.uint64(1), k + np.uint64(1), k - row, k + row
         a, b, c, d = system[5, left], system[5, k], system[6, above], system[6, k]
         u = system[3, k] + a * flow[0, left] + b * flow[0, right] + c * flow[0, above] + d * flow[0, below]

@@ -188,19 +188,22 @@ def _resting(flow: FlowPair, pair: int, shape: tuple[int, ...]) -> np.ndarray:
 def _missing(pixels: np.ndarray, inpainted: np.ndarray, noise: Noise) -> np.ndarray:
     """float32 (T, H, W): standard deviation to add, as a fraction of the noise's; 0 where hardly any is missing."""
     both = inpainted[:-1] & inpainted[1:]
-    total, pairs = np.zeros(inpainted.shape, np.float32), np.zeros(inpainted.shape, np.float32)
+    variances, missing = np.zeros(both.shape, np.float32), np.zeros(inpainted.shape, np.float32)
 
-    def variance(pair: int) -> np.ndarray:
-        return np.where(both[pair], _variance(pixels[pair + 1] - pixels[pair], both[pair]), np.float32(0))
+    def of_pair(t: int) -> None:
+        box = _bounds(both[t])
+        variances[t][box] = both[t][box] * _variance(pixels[t + 1][box] - pixels[t][box], both[t][box])
 
-    measured = np.flatnonzero(both.any((1, 2))).tolist()
-    for pair, of_pair in zip(measured, in_threads(variance, measured)):
-        total[pair : pair + 2] += of_pair
-        pairs[pair : pair + 2] += both[pair]
-    own = total / np.maximum(pairs, 1) / 2
-    share = np.clip(1 - own / np.float32(noise.variance), 0, 1)
-    share[~inpainted | (share * noise.variance < MIN_NOISE**2)] = 0
-    return np.sqrt(share)
+    def of_frame(t: int) -> None:
+        box = _bounds(inpainted[t])
+        pairs = (slice(max(0, t - 1), t + 1), *box)
+        own = variances[pairs].sum(0) / np.maximum(both[pairs].sum(0, np.float32), 1) / 2
+        share = np.clip(1 - own / np.float32(noise.variance), 0, 1)
+        missing[t][box] = np.sqrt(share) * (inpainted[t][box] & (share * noise.variance >= MIN_NOISE**2))
+
+    in_threads(of_pair, np.flatnonzero(both.any((1, 2))).tolist())
+    in_threads(of_frame, range(len(inpainted)))
+    return missing
 
 
 def _mean(values: np.ndarray, counts: np.ndarray) -> np.ndarray:

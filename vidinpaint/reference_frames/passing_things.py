@@ -23,7 +23,7 @@ def passing_in(frames: np.ndarray, masks: np.ndarray, number: int) -> np.ndarray
     height, width = masks.shape[1:]
     steps = downscaling_steps(width, height, MAX_WIDTH)
     small, small_masks = downscaled(frames, masks, steps)
-    around = flow_around(Dis().for_downscaled(steps), small, small_masks)
+    around = flow_around(Dis(), small, small_masks)  # as coarse as in a small clip, whatever the size
     passing = passing_by(around, small_masks)[number]
     return np.asarray(cv2.resize(passing.astype(np.uint8), (width, height), interpolation=cv2.INTER_NEAREST) > 0)
 

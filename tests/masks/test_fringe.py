@@ -74,3 +74,11 @@ def test_what_shows_through_a_mark_that_is_wholly_masked_is_no_fringe(opacity: f
     spots = (np.where(frame > np.median(frame), 0.7, 0.1).astype(np.float32) for frame in pan(T, H, W, 1.0))
     frames = np.stack([cv2.GaussianBlur(frame, (0, 0), 1) for frame in spots])
     assert fringe_width(list(frames + alpha[..., None] * (1 - frames)), [alpha > 0] * T) == 0
+
+
+@pytest.mark.parametrize(("inside", "contour"), [(0.9, 0.05), (0.1, 1.0)])
+def test_a_contour_is_a_fringe_though_it_is_no_mixture(inside: float, contour: float) -> None:
+    frames = pan(T, H, W, 1.0)
+    frames[discs(22)], frames[discs(20)] = contour, inside
+    assert 2 <= fringe_width(list(frames), discs(20)) <= 4
+    assert fringe_width(list(frames), discs(23)) == 0

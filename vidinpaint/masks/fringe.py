@@ -8,9 +8,11 @@ inside and outside, which it does not beside a box of uniform colour. Third, the
 the mask, also if strong and faint edges count alike: one strong line of the scene may run along a mask by chance.
 """
 
+import cv2
 import numpy as np
 
 from vidinpaint.masks.border import Frames, summed
+from vidinpaint.numerics.channels import per_channel
 
 MAX_WIDTH = 5  # pixels of fringe
 MIN_EDGE = 1.5  # a fringe has at least this ratio of change across to along the border, relative to farther out
@@ -18,6 +20,9 @@ MIN_MIXTURE = 0.14  # and at least this share of the inner colour in the pixel b
 MIN_SHARP_MIXTURE = 0.07
 """Or this share, see `Border.sharp_mixture`. Of cases below `MIN_MIXTURE`, it was reached by all 45 exact masks of
 sharp objects, by 4 of 163 areas that were painted over, and by none of 231 marks that were wholly masked."""
+MIN_CONTOUR = 2.0
+"""Or both ratios in the second pixel, which a dark contour or a bright rim has though it is no mixture: 193 of 198 such
+cases. Imposed masks had at most 1.6; 12 of 134 areas that were painted over and then compressed had more."""
 MIN_ALL_AROUND = 1.55
 """The ratio of `MIN_EDGE` where all edges count alike: 1.6 to 3.7 around seven objects, wherever the other measures
 found a fringe; at most 1.54 around 160 imposed masks, of which these took five for outlines."""
@@ -47,13 +52,23 @@ def fringe_width(frames: Frames, masks: np.ndarray | Frames, block: int = 1) -> 
     edges = _ratio(*gradients[:2]) > MIN_EDGE
     width = MAX_WIDTH if edges.all() else int(np.argmin(edges))
     all_around = _ratio(*gradients[2:])[0] > MIN_ALL_AROUND
-    return block * (width + 1) if width and all_around and mixes_across_border(frames, masks, block) else 0
+    is_fringe = (
+        width and all_around and (mixes_across_border(frames, masks, block) or _has_contour(frames, masks, block))
+    )
+    return block * (width + 1) if is_fringe else 0
 
 
 def mixes_across_border(frames: Frames, masks: np.ndarray | Frames, block: int) -> bool:
     """Whether the second measure holds, as it does not around an area that was painted over; see `fringe_width`."""
     measured = summed(lambda border: (border.mixture(), border.sharp_mixture()), frames, masks, block)
     return any(part > least * whole for (part, whole), least in zip(measured, (MIN_MIXTURE, MIN_SHARP_MIXTURE)))
+
+
+def _has_contour(frames: Frames, masks: np.ndarray | Frames, block: int) -> bool:
+    """Whether the first measure holds between pixels outside the masks; of brightness, as in `Border.sharp_mixture`."""
+    greys = [per_channel(cv2.cvtColor(frame, cv2.COLOR_RGB2GRAY)) for frame in frames]
+    (gradients,) = summed(lambda border: (border.gradients(),), greys, masks, block)
+    return bool(min(_ratio(*gradients[:2])[1], _ratio(*gradients[2:])[1]) > MIN_CONTOUR)
 
 
 def has_edge_on_most_sides(frames: Frames, masks: Frames) -> bool:

@@ -4,8 +4,9 @@ A fringe that is propagated under the mask shows as a ghost of what was removed.
 of the object runs along the border of the mask, so that the frame changes more across the border than along it; around
 generous masks, or masks placed anywhere, both changes are alike (ratios of 0.6 to 1.5 in the development clips, 2.4 in
 the first pixel around tight outlines of people). Second, the colour of the pixel beside the border lies between those
-inside and outside, which it does not beside a box of uniform colour. Third, the first measure holds all around
-the mask, also if strong and faint edges count alike: one strong line of the scene may run along a mask by chance.
+inside and outside, which it does not beside a box of uniform colour; or that pixel belongs to a contour. Third, the
+first measure holds all around the mask, also if strong and faint edges count alike: one strong line of the scene may
+run along a mask by chance.
 """
 
 import cv2

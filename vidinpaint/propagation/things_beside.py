@@ -19,7 +19,7 @@ from vidinpaint.numerics.threads import in_threads, stacked
 AVERAGED = 3  # pixels; size of the neighbourhoods that are compared
 MIN_RATIO = 4.0  # of a difference to the median around
 MIN_DIFFERENCES = 0.05, 0.03
-"""Of the most different colour. The second finds a racket; alone, it would join a foot to a shadow that is too large."""
+"""Of the most different colour. The second finds a racket; alone, it would lose a foot in a large shadow."""
 APART = 6  # pixels between the mask and what is surely not a part of the object
 SAME = 0.5  # least share of a thing that was at the same place in the frame before or after
 MAX_AREA = 0.35  # of a part, relative to the object; who walks past is larger

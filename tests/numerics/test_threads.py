@@ -1,5 +1,8 @@
 """Work on several threads: the same values in the same order, and errors where they are asked for."""
 
+import os
+import subprocess
+import sys
 from collections.abc import Iterator
 
 import numpy as np
@@ -42,3 +45,25 @@ def test_no_more_items_are_made_than_asked_for_ahead() -> None:
     assert next(ahead) == 0
     ahead.close()  # type: ignore[attr-defined]
     assert len(made) <= 4
+
+
+INTERRUPTED_START = """
+import threading
+from vidinpaint.numerics.threads import in_threads
+
+def interrupted(thread, start=threading.Thread.start):
+    threading.Thread.start = start
+    start(thread)
+    raise KeyboardInterrupt
+
+threading.Thread.start = interrupted
+try:
+    in_threads(abs, [-1, -2])
+except KeyboardInterrupt:
+    print("interrupted")
+"""
+
+
+def test_a_program_ends_that_was_interrupted_while_it_started_a_thread() -> None:
+    command, two_threads = [sys.executable, "-c", INTERRUPTED_START], {**os.environ, "NUMBA_NUM_THREADS": "2"}
+    assert subprocess.check_output(command, env=two_threads, text=True, timeout=30) == "interrupted\n"

@@ -12,7 +12,7 @@ each call, and several calls at once, it is the same on every machine.
 import os
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator
-from concurrent.futures import ThreadPoolExecutor, wait
+from concurrent.futures import Future, ThreadPoolExecutor, wait
 from contextlib import contextmanager
 from functools import cache
 from threading import Lock
@@ -90,7 +90,7 @@ def alongside(function: Callable[[], _Result]) -> Iterator[Callable[[], _Result]
         if threads == 1:
             yield function
             return
-        other = _pool(os.getpid()).submit(compute)
+        other = _submitted(compute)
         try:
             yield lambda: function() if other.cancel() else other.result()
         finally:
@@ -135,7 +135,7 @@ def shared_out(function: Callable[[_Item], _Result], items: Iterable[_Item]) -> 
         work()
 
     count, threads = len(numbered), numba.get_num_threads()
-    helpers = [_pool(os.getpid()).submit(help_out) for _ in range(min(threads, count) - 1)]
+    helpers = [_submitted(help_out) for _ in range(min(threads, count) - 1)]
     try:
         work()
     finally:
@@ -144,6 +144,17 @@ def shared_out(function: Callable[[_Item], _Result], items: Iterable[_Item]) -> 
     for helper in begun:
         helper.result()
     return [results[number] for number in range(count)]
+
+
+def _submitted(function: Callable[[], _Result]) -> Future[_Result]:
+    """Ctrl-C may come when the pool has started a thread, and not yet noted it: Python would wait for that for ever."""
+    pool = _pool(os.getpid())
+    try:
+        return pool.submit(function)
+    except BaseException:
+        _pool.cache_clear()
+        pool.shutdown(wait=False)
+        raise
 
 
 @cache

@@ -11,7 +11,14 @@ import vidinpaint
 from tests.scenes import pan
 from tests.ui.clips import write_frames
 from vidinpaint.execution.runners.window_run import WindowRun
+from vidinpaint.video.files import short_clip
 from vidinpaint.video.files.reader import FileReader
+
+
+@pytest.fixture(autouse=True)
+def no_clip_is_short(monkeypatch: pytest.MonkeyPatch) -> None:
+    """A short one is kept whole; these stand for long ones."""
+    monkeypatch.setattr(short_clip, "MAX_FRAMES", 0)
 
 
 @pytest.fixture(scope="module")

@@ -70,6 +70,10 @@ class Border:
         region = box.expanded(MAX_DISTANCE + 1, MAX_DISTANCE + 1, *mask.shape[::-1]).slices
         return cls(frame[region], signed_distance(mask[region]), region)
 
+    def in_grey(self) -> "Border":
+        """That of the brightness alone, which subsampling does not spread."""
+        return Border(per_channel(cv2.cvtColor(self.frame, cv2.COLOR_RGB2GRAY)), self.distance, self._region)
+
     def gradients(self, inside: bool = False) -> np.ndarray:
         """float64 (4, MAX_DISTANCE): sums of gradients across and along the border by distance; the same as shares.
 

@@ -9,11 +9,9 @@ first measure holds all around the mask, also if strong and faint edges count al
 run along a mask by chance.
 """
 
-import cv2
 import numpy as np
 
 from vidinpaint.masks.border import Frames, summed
-from vidinpaint.numerics.channels import per_channel
 
 MAX_WIDTH = 5  # pixels of fringe
 MIN_EDGE = 1.5  # a fringe has at least this ratio of change across to along the border, relative to farther out
@@ -66,9 +64,8 @@ def mixes_across_border(frames: Frames, masks: np.ndarray | Frames, block: int) 
 
 
 def _has_contour(frames: Frames, masks: np.ndarray | Frames, block: int) -> bool:
-    """Whether the first measure holds between pixels outside the masks; of brightness, as in `Border.sharp_mixture`."""
-    greys = [per_channel(cv2.cvtColor(frame, cv2.COLOR_RGB2GRAY)) for frame in frames]
-    (gradients,) = summed(lambda border: (border.gradients(),), greys, masks, block)
+    """Whether the first measure holds between pixels outside the masks."""
+    (gradients,) = summed(lambda border: (border.in_grey().gradients(),), frames, masks, block)
     return bool(min(_ratio(*gradients[:2])[1], _ratio(*gradients[2:])[1]) > MIN_CONTOUR)
 
 

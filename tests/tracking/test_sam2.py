@@ -93,6 +93,23 @@ def test_keys_are_kept_and_all_frames_of_their_shots_are_found(
         np.testing.assert_array_equal(dict(found)[key.frame], key.mask)
 
 
+def test_it_is_shown_the_surroundings_of_the_object_and_more_while_that_is_lost(
+    folder: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """In place of the network, what is red is the object. It is gone for a while, and comes back far away."""
+    frames, truth = flying_ball([(25 + 4 * t, 30) for t in range(4)] + [(-99, 0)] * 6 + [(155, 95)] * 2)
+    shares = []
+
+    def red(memory: Sam2Memory, frame: int, picture: np.ndarray, backwards: bool) -> np.ndarray:
+        shares.append(picture.size / frames[0].size)
+        return picture[..., 0] - np.float32(200)
+
+    monkeypatch.setattr(Sam2Memory, "follow", red)
+    found = Sam2(str(folder), "cpu").track(footage(frames), [KeyMask(0, truth[0])])
+    np.testing.assert_array_equal([mask for _, mask in found], truth)
+    assert max(shares[:4]) < 0.2
+
+
 def test_an_object_smaller_than_a_pixel_of_the_network_is_learned(
     folder: Path, ball: tuple[np.ndarray, np.ndarray]
 ) -> None:

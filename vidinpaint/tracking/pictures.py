@@ -3,6 +3,7 @@
 import cv2
 import numpy as np
 
+from vidinpaint.core.window import Box
 from vidinpaint.detection.footage import Footage
 
 LONGEST = 1280  # pixels of the longer side
@@ -31,6 +32,15 @@ class Pictures:
             frames = self._footage.rgb(first, min(first + PIECE, stop))
             pictures.extend(_scaled(frame, self.size) for frame in frames)
         return np.stack(pictures)
+
+
+def cut_out(picture: np.ndarray, region: Box, shape: tuple[int, ...]) -> np.ndarray:
+    """The part of a picture, at least one pixel, that is the region in the same picture of another shape (h, w)."""
+    scale_y, scale_x = picture.shape[0] / shape[0], picture.shape[1] / shape[1]
+    top, left = int(region.y * scale_y), int(region.x * scale_x)
+    bottom = max(top + 1, round((region.y + region.height) * scale_y))
+    right = max(left + 1, round((region.x + region.width) * scale_x))
+    return picture[top:bottom, left:right]
 
 
 def _scaled(frame: np.ndarray, size: tuple[int, int]) -> np.ndarray:

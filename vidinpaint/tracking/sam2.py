@@ -1,6 +1,7 @@
 """`Sam2`: SAM 2 finds and follows an object; its weights are a folder that the user has chosen.
 
 Source: Ravi et al. 2024, SAM 2: Segment Anything in Images and Videos. Run by the package transformers.
+It is shown only the surroundings of the object: in a whole picture, a far person would have a few pixels.
 """
 
 from collections.abc import Iterator, Sequence
@@ -11,8 +12,9 @@ import numpy as np
 from vidinpaint.core.window import Box
 from vidinpaint.detection.detection import packed, unpacked
 from vidinpaint.detection.footage import Footage
+from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.tracking.object_in_box import filled_ellipse
-from vidinpaint.tracking.pictures import Pictures
+from vidinpaint.tracking.pictures import Pictures, cut_out
 from vidinpaint.tracking.track import KeyMask
 from vidinpaint.weights.catalogue import Weights, find
 from vidinpaint.weights.running import device_named, require_installed
@@ -27,6 +29,9 @@ SAM2_WEIGHTS = tuple(
 )  # fmt: skip
 
 NEAREST = 4  # key masks that are looked at in a frame: a folder may hold hundreds
+MARGIN, LEAST_MARGIN = 0.4, 0.04  # around the object, relative to its longer side and to that of the picture
+WIDENING = 1.5  # of the margin in each frame in which the object is lost
+SHRINKING = 0.9  # of the margin from one frame to the next, at most: what is partly hidden will be as large again
 
 
 class Sam2:
@@ -47,8 +52,9 @@ class Sam2:
         """See `Tracker`. Where nothing is found, the ellipse that fills the box."""
         from vidinpaint.tracking.sam2_memory import Sam2Memory
 
-        height, width = picture.shape[:2]
-        mask = _enlarged(Sam2Memory(self._model).in_box(picture, box), (width, height))
+        shape = picture.shape[:2]
+        region = _around(box, _margin(box), shape)
+        mask = _placed(Sam2Memory(self._model).in_box(picture[region.slices], box.within(region)), region, shape)
         if not mask.any():
             mask[box.slices] = filled_ellipse(box)
         return mask
@@ -70,21 +76,47 @@ class Sam2:
         """The masks of consecutive frames in one direction."""
         from vidinpaint.tracking.sam2_memory import Sam2Memory
 
-        memory, size = Sam2Memory(self._model), (footage.width, footage.height)
+        memory, shape = Sam2Memory(self._model), (footage.height, footage.width)
         exact = {key.frame: key.mask for key in keys}
+        mask, box, margin = keys[0].mask, _box_of(keys[0].mask), 0.0
         for frame in frames:
             nearest = sorted(exact, key=lambda key: abs(key - frame))[:NEAREST]
             memory.keep_keys(nearest)
             for key in nearest:
                 if not memory.knows(key):
-                    memory.learn(key, pictures[key], exact[key])
-            if frame in exact:
-                yield frame, exact[frame]
+                    region = _around(known := _box_of(exact[key]), _margin(known), shape)
+                    memory.learn(key, cut_out(pictures[key], region, shape), exact[key][region.slices])
+            if seen := bounding_box(mask):
+                box, margin = seen, max(_margin(seen), SHRINKING * margin)
             else:
-                yield frame, _enlarged(memory.follow(frame, pictures[frame], backwards=frames.step < 0), size)
+                margin = min(WIDENING * margin, max(shape))
+            if frame in exact:
+                mask = exact[frame]
+            else:
+                region = _around(box, margin, shape)
+                found = memory.follow(frame, cut_out(pictures[frame], region, shape), backwards=frames.step < 0)
+                mask = _placed(found, region, shape)
+            yield frame, mask
             footage.progress(1)
 
 
-def _enlarged(found: np.ndarray, size: tuple[int, int]) -> np.ndarray:
-    """bool (H, W), of what `Sam2Memory.follow` returns; size: W and H."""
-    return np.asarray(cv2.resize(found, size, interpolation=cv2.INTER_LINEAR) > 0)
+def _box_of(mask: np.ndarray) -> Box:
+    box = bounding_box(mask)
+    assert box  # keys are not empty
+    return box
+
+
+def _margin(box: Box) -> float:
+    return MARGIN * max(box.width, box.height)
+
+
+def _around(box: Box, margin: float, shape: tuple[int, ...]) -> Box:
+    pixels = round(max(margin, LEAST_MARGIN * max(shape)))
+    return box.expanded(pixels, pixels, shape[1], shape[0])
+
+
+def _placed(found: np.ndarray, region: Box, shape: tuple[int, ...]) -> np.ndarray:
+    """bool (H, W), of what `Sam2Memory.follow` returns for a region."""
+    mask = np.zeros(shape, bool)
+    mask[region.slices] = cv2.resize(found, (region.width, region.height)) > 0
+    return mask

@@ -18,8 +18,8 @@ from vidinpaint.weights.network_folder import last_change, network_from_folder, 
 from vidinpaint.weights.running import deterministic
 
 OBJECT = 0  # there is one object in each memory
-CPU_SIDE = 512
-"""Pixels of a side of the pictures that the network sees on a CPU, instead of 1024: 4 times as fast, J .91 for .93."""
+CPU_SIDE = 384
+"""Pixels of a side of the pictures that the network sees on a CPU, instead of 1024. With 256, it loses limbs."""
 
 
 def loaded_model(folder: Path, device: torch.device) -> Any:
@@ -41,15 +41,16 @@ def _loaded_model(folder: Path, changed: int, device: torch.device) -> Any:
     with quiet(logging), one_error(folder, "transformers"):
         config: Any = Sam2VideoConfig.from_pretrained(str(folder), local_files_only=True)
         if device.type == "cpu" and config.image_size > CPU_SIDE:
-            _see_smaller_pictures(config, config.image_size // CPU_SIDE)
+            _see_smaller_pictures(config, CPU_SIDE)
         return network_from_folder(folder, Sam2VideoModel, config=config).to(device)
 
 
-def _see_smaller_pictures(config: Any, factor: int) -> None:
-    """Change, in place, a Sam2VideoConfig for pictures with a side of 1 / factor; the same weights fit."""
+def _see_smaller_pictures(config: Any, side: int) -> None:
+    """Change, in place, a Sam2VideoConfig for pictures with a side of so many pixels; the same weights fit."""
+    usual = config.image_size
 
     def divided(sides: Any) -> Any:
-        return [divided(side) for side in sides] if isinstance(sides, (list, tuple)) else sides // factor
+        return [*map(divided, sides)] if isinstance(sides, (list, tuple)) else sides * side // usual
 
     for part, name in (
         (config, "image_size"),

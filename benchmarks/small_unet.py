@@ -1,4 +1,4 @@
-"""`SmallUnet`: the network behind `motion.onnx` and `shadows.onnx`, which have many input channels."""
+"""`SmallUnet`: the network behind `motion.onnx`, `shadows.onnx` and `tracking.onnx`, which have many input channels."""
 
 import torch
 from correction_network import BRANCH, blocks, doubling
@@ -28,9 +28,10 @@ class SmallUnet(nn.Module):
     def hidden(self) -> tuple[nn.Module, ...]:
         return self.first, self.to_half, self.to_quarter, self.at_eighth, self.from_quarter, self.from_half
 
-    def forward(self, given: Tensor) -> Tensor:
+    def forward(self, given: Tensor, more: Tensor | None = None) -> Tensor:
+        """more: is added at a quarter of the size."""
         full = self.first(given)
         half = self.to_half(full)
-        quarter = self.to_quarter(half)
+        quarter = self.to_quarter(half) if more is None else self.to_quarter(half) + more
         found = self.from_half(half + self.from_quarter(quarter + self.at_eighth(quarter)))
         return BRANCH * self.last(torch.relu(full + found))

@@ -12,16 +12,14 @@ benchmarks/results/tracking.json and prints the table.
 import argparse
 import json
 import time
-from fractions import Fraction
 from pathlib import Path
 
-import cv2
 import numpy as np
-from cases import clip_paths, load_clip, shared_folder
+from cases import clip_paths, mask_folder, shared_folder
 from tqdm import tqdm
+from tracked_things import drawn, footage_of
 
 from vidinpaint.core.window import Box
-from vidinpaint.detection.footage import Footage
 from vidinpaint.masks.growing import AUTO, grown
 from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.tracking.object_in_box import ObjectInBox
@@ -30,7 +28,6 @@ from vidinpaint.tracking.track import KeyMask, track
 RESULTS = Path(__file__).parent / "results" / "tracking.json"
 COLUMNS = ("mask", "box", "box in the middle", "and the worst frame", "recall", "area", "frames/s")
 LOOSE = (-0.02, 0.08)  # how much too large a side of a box is, relative to the object
-LONGEST = 10_000  # frames
 
 
 def loose_box(mask: np.ndarray, seed: int) -> Box:
@@ -52,9 +49,7 @@ def similarities(found: np.ndarray, truth: np.ndarray) -> np.ndarray:
 
 def measure(frames: np.ndarray, truth: np.ndarray) -> dict[str, float]:
     """The figures of one clip: frames uint8 (T, H, W, 3), truth bool (T, H, W)."""
-    count, height, width = truth.shape
-    times = tuple(Fraction(frame, 25) for frame in range(count))
-    footage = Footage(height, width, times, ((0, count),), lambda a, b: frames[a:b], lambda a, b: frames[a:b, ..., 1])
+    count, footage = len(frames), footage_of(frames)
 
     def followed(*keys: KeyMask) -> tuple[np.ndarray, float]:
         masks = np.stack([mask for _, mask in track(footage, keys)])
@@ -85,23 +80,17 @@ def main() -> None:
     parser.add_argument("--clips", default="")
     options = parser.parse_args()
     paths = {
-        name: path for name, path in clip_paths(shared_folder(options.shared)).items() if masks_beside(path).is_dir()
+        name: path for name, path in clip_paths(shared_folder(options.shared)).items() if mask_folder(path).is_dir()
     }
     chosen = options.clips.split(",") if options.clips else sorted(paths)
     rows = {}
     for name in tqdm(chosen, unit="clip"):
-        truth = np.stack([cv2.imread(str(path), 0) > 127 for path in sorted(masks_beside(paths[name]).glob("*.png"))])
-        rows[name] = measure(load_clip(paths[name], LONGEST, 0, 0), truth)
+        rows[name] = measure(*drawn(paths[name]))
         RESULTS.write_text(json.dumps(rows, indent=1) + "\n")
     rows["mean"] = {column: float(np.mean([row[column] for row in rows.values()])) for column in COLUMNS}
     print(f"| clip | {' | '.join(COLUMNS)} |\n|---|{'---:|' * len(COLUMNS)}")
     for name, row in rows.items():
         print(f"| {name} | {' | '.join(f'{row[column]:.2f}' for column in COLUMNS)} |")
-
-
-def masks_beside(clip: Path) -> Path:
-    """The folder with the true masks of a clip."""
-    return clip.with_name(f"{clip.stem}_mask")
 
 
 if __name__ == "__main__":

@@ -65,7 +65,9 @@ def mean_in(values: Tensor, where: Tensor) -> Tensor:
 def write(network: nn.Module, channels: int, path: Path) -> None:
     sizes = {name: {2: "height", 3: "width"} for name in ("inputs", "results")}
     names = {"input_names": ["inputs"], "output_names": ["results"], "dynamic_axes": sizes}
-    torch.onnx.export(network.eval(), (torch.ones(1, channels, 64, 64),), str(path), dynamo=False, **names)
+    unfinished = path.with_suffix(".part")  # what makes examples may be reading the last one
+    torch.onnx.export(network.eval(), (torch.ones(1, channels, 64, 64),), str(unfinished), dynamo=False, **names)
+    unfinished.replace(path)
 
 
 def read(folder: Path) -> list[np.ndarray]:

@@ -26,6 +26,23 @@ def test_an_object_is_followed_from_any_frame(key: int) -> None:
     assert min(similarity(found[t], truth[t]) for t in range(12)) > 0.8
 
 
+def test_a_small_object_in_a_large_frame_is_followed_to_its_edge() -> None:
+    frames, truth = flying_ball(ACROSS[:5])
+    around = (0, 0), (300, 300), (550, 550)
+    frames, truth = np.pad(frames, (*around, (0, 0)), "edge"), np.pad(truth, around)
+    found = masks_of(frames, KeyMask(0, truth[0]))
+    assert min(similarity(found[t], truth[t]) for t in range(5)) > 0.88
+
+
+@pytest.mark.parametrize("marked", [np.s_[:1, :1], np.s_[:, :], np.s_[-1:]], ids=["a pixel", "everything", "a row"])
+@pytest.mark.filterwarnings("error::RuntimeWarning")
+def test_odd_keys_in_plain_frames_are_no_error(marked: tuple[slice, ...]) -> None:
+    key = np.zeros((20, 30), bool)
+    key[marked] = True
+    found = masks_of(np.zeros((2, 20, 30, 3), np.uint8), KeyMask(0, key))
+    assert found[1].shape == key.shape
+
+
 def test_key_masks_are_kept_as_they_are() -> None:
     frames, truth = flying_ball(ACROSS)
     keys = [

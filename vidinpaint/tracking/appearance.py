@@ -6,11 +6,10 @@ object with itself in another frame was mostly above 0.55, that with other thing
 
 import numpy as np
 
-from vidinpaint.tracking.picture_features import FEATURES, GRID
+from vidinpaint.tracking.picture_features import FEATURES
 
 SURE = 0.75  # similarity with which a new side of the object is remembered
 SIDES = 12  # that are remembered besides those of the key frames
-BLOCK = 10  # places along each side of a piece that a part is compared with
 COLOUR = 40 / 128  # largest distance of mean colours (Lab / 128); for the same object it was at most 30 / 128
 
 
@@ -22,7 +21,6 @@ class Appearance:
         features = np.concatenate([features for features, _ in examples])
         self._centre, self._scale = features.mean(0), 1 / np.maximum(features.std(0), 1e-3)
         self._keys = [self._mean(features, share) for features, share in examples]
-        self._pieces = [self._mean(features, piece) for features, share in examples for piece in _pieces(share)]
         self._sides: list[np.ndarray] = []
         self._colours = [_colour(features, share) for features, share in examples]
 
@@ -30,11 +28,6 @@ class Appearance:
         """-1 to 1: with the most similar side of the object that is known."""
         mean = self._mean(features, share)
         return max(float(side @ mean) for side in (*self._keys, *self._sides))
-
-    def like_a_piece(self, features: np.ndarray, share: np.ndarray) -> float:
-        """-1 to 1: with the most similar piece of the object in the key frames, which hold nothing else."""
-        mean = self._mean(features, share)
-        return max(float(piece @ mean) for piece in self._pieces)
 
     def has_colour(self, features: np.ndarray, share: np.ndarray) -> bool:
         """Whether the mean colour is about that of a key frame."""
@@ -49,14 +42,6 @@ class Appearance:
     def _mean(self, features: np.ndarray, share: np.ndarray) -> np.ndarray:
         mean = (share @ features / max(float(share.sum()), 1e-6) - self._centre) * self._scale
         return np.asarray(mean / max(float(np.linalg.norm(mean)), 1e-6), np.float32)
-
-
-def _pieces(share: np.ndarray) -> list[np.ndarray]:
-    """The share of object of each place, for each block of places that is mostly object, and for all."""
-    places = np.arange(GRID * GRID)
-    block = places // GRID // BLOCK * GRID + places % GRID // BLOCK
-    pieces = [np.where(block == number, share, np.float32(0)) for number in np.unique(block)]
-    return [share, *(piece for piece in pieces if piece.sum() > BLOCK * BLOCK / 2)]
 
 
 def _colour(features: np.ndarray, share: np.ndarray) -> np.ndarray:

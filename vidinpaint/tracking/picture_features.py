@@ -6,6 +6,7 @@ The first fifteen blocks of EfficientNet-Lite0 (Tan and Le 2019), trained to nam
 import cv2
 import numpy as np
 
+from vidinpaint.numerics.resampling import block_means
 from vidinpaint.weights.catalogue import Weights, find
 from vidinpaint.weights.onnx_network import OnnxNetwork
 
@@ -35,10 +36,22 @@ class PictureFeatures:
 
     def __call__(self, picture: np.ndarray) -> np.ndarray:
         """float32 (GRID * GRID, FEATURES + COLOURS), row by row, of a picture uint8 (h, w, 3) RGB of any size."""
-        scaled = cv2.resize(picture, (SIDE, SIDE), interpolation=cv2.INTER_AREA)
+        scaled = as_square(picture, SIDE)
         deep = self._network(scaled.astype(np.float32) / np.float32(127.5) - np.float32(1))[0]
         small = cv2.resize(scaled, (GRID, GRID), interpolation=cv2.INTER_AREA)
         colour = cv2.cvtColor(small, cv2.COLOR_RGB2LAB).astype(np.float32) / np.float32(128) - np.float32(1)
         constant = np.ones((GRID, GRID, 1), np.float32)
         shallow = np.dstack([colour, colour * colour, constant]).reshape(GRID * GRID, COLOURS)
         return np.vstack([deep.reshape(FEATURES, -1), shallow.T]).T  # stays in the order that the network gave it
+
+
+def in_blocks(features: np.ndarray, side: int) -> np.ndarray:
+    """float32 (F, GRID / side, GRID / side): the means of features (GRID * GRID, F) in blocks of side x side places."""
+    return block_means(features.T.reshape(-1, GRID), side).reshape(-1, GRID // side, GRID // side)
+
+
+def as_square(picture: np.ndarray, side: int) -> np.ndarray:
+    """A picture (h, w) or (h, w, C), stretched to side x side pixels; smoothly, also where it is enlarged."""
+    height, width = picture.shape[:2]
+    reduced = cv2.resize(picture, (min(width, side), min(height, side)), interpolation=cv2.INTER_AREA)
+    return np.asarray(cv2.resize(reduced, (side, side)))

@@ -40,10 +40,10 @@ class TargetModel:
 
     def _sums(self, features: np.ndarray, share: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
         """Of the normal equations; object and surroundings count alike, whatever their size."""
-        scaled = features * self._scale
         weight = share / max(float(share.sum()), 1.0) + (1 - share) / max(float((1 - share).sum()), 1.0)
-        weighted = scaled * weight[:, None]
-        return (weighted.T @ scaled).astype(np.float64), (weighted.T @ (2 * share - 1)).astype(np.float64)
+        root = np.sqrt(weight.clip(0))  # the product of a matrix with itself takes half the time
+        weighted, scale = features * root[:, None], self._scale.astype(np.float64)
+        return weighted.T @ weighted * np.outer(scale, scale), weighted.T @ (root * (2 * share - 1)) * scale
 
     def _solve(self) -> None:
         squares, products = (key + recent for key, recent in zip(self._keys, self._recent))

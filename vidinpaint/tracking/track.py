@@ -9,10 +9,11 @@ import numpy as np
 from vidinpaint.core.window import Box
 from vidinpaint.detection.footage import Footage
 from vidinpaint.tracking.follower import Follower
+from vidinpaint.tracking.mask_network import MaskNetwork
 from vidinpaint.tracking.picture_features import PictureFeatures
 from vidinpaint.tracking.pictures import Pictures
 from vidinpaint.tracking.recogniser import Recogniser
-from vidinpaint.tracking.view import View, area, on_grid, regions, surroundings
+from vidinpaint.tracking.view import View, area, on_grid, reduced_mask, regions, surroundings
 
 STEP = 12  # frames of a shot without a key of which one is looked at
 HIDDEN = 0.3  # area relative to that in the next frame, up to which the object was lost, or most of it hidden
@@ -88,18 +89,20 @@ def _followed(
     footage: Footage, pictures: Pictures, recogniser: Recogniser, key: KeyMask, frames: range
 ) -> dict[int, bytes]:
     """The packed masks of consecutive frames beside a key, in either direction."""
-    view = View(pictures[key.frame])
-    follower, found, areas = Follower(recogniser, view, _reduced(key.mask, view)), {}, {}
+    if not frames:
+        return {}
+    network, picture = MaskNetwork(), pictures[key.frame]
+    follower, found, areas = Follower(recogniser, network, picture, reduced_mask(key.mask, picture.shape)), {}, {}
     for number, frame in enumerate(frames):
-        view = View(pictures[frame])
-        probable = follower.step(view)
+        picture = pictures[frame]
+        probable = follower.step(picture)
         found[frame], areas[frame] = _packed(probable), area(probable)
         returning = None
         for before in reversed(frames[:number]):  # it may have come back, or from behind something, some frames ago
             if areas[before] > HIDDEN * areas[frame] or not areas[frame]:
                 break
-            returning = returning or Follower(recogniser, view, probable)
-            earlier = returning.step(View(pictures[before]))
+            returning = returning or Follower(recogniser, network, picture, probable)
+            earlier = returning.step(pictures[before])
             if area(earlier) <= areas[before]:
                 break
             found[before], areas[before] = _packed(earlier), area(earlier)
@@ -112,18 +115,11 @@ def _recogniser(network: PictureFeatures, pictures: Pictures, keys: Sequence[Key
     examples = []
     for key in keys:
         view = View(pictures[key.frame])
-        mask = _reduced(key.mask, view)
+        mask = reduced_mask(key.mask, view.grey.shape)
         region = surroundings(mask > 0.5)
         assert region is not None
         examples.append((view.features(network, region), on_grid(mask[region.slices])))
     return Recogniser(network, examples)
-
-
-def _reduced(mask: np.ndarray, view: View) -> np.ndarray:
-    """float32 (h, w), 0 to 1, of the small picture; what is smaller than its pixels is kept."""
-    size = view.small.shape[1::-1]
-    reduced = cv2.resize(mask.astype(np.float32), size, interpolation=cv2.INTER_AREA)
-    return np.asarray(reduced if (reduced > 0.5).any() else (reduced > 0).astype(np.float32))
 
 
 def _enlarged(probable: np.ndarray, size: tuple[int, int]) -> np.ndarray:

@@ -10,8 +10,9 @@ from vidinpaint.core.window import Box
 from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.numerics.resampling import shrunk
 from vidinpaint.tracking.picture_features import GRID, PictureFeatures
+from vidinpaint.tracking.pictures import cut_out
 
-LONGEST = 432  # pixels of the longer side, at which motion is estimated and masks are found
+LONGEST = 432  # pixels of the longer side, at which an object is searched for
 MARGIN = 0.25  # of the surroundings, relative to the size of the object
 LEAST_MARGIN = 6  # pixels
 MOST_REGIONS = 3  # side by side, so that a search in the whole picture takes the time of a few frames
@@ -36,11 +37,7 @@ class View:
 
     def features(self, network: PictureFeatures, region: Box) -> np.ndarray:
         """float32 (GRID * GRID, F) of a region, taken from the full picture."""
-        scale_y, scale_x = (full / small for full, small in zip(self.picture.shape[:2], self.small.shape[:2]))
-        top, left = int(region.y * scale_y), int(region.x * scale_x)
-        bottom = max(top + 1, round((region.y + region.height) * scale_y))
-        right = max(left + 1, round((region.x + region.width) * scale_x))
-        return network(self.picture[top:bottom, left:right])
+        return network(cut_out(self.picture, region, self.small.shape))
 
 
 def surroundings(mask: np.ndarray) -> Box | None:
@@ -55,6 +52,12 @@ def surroundings(mask: np.ndarray) -> Box | None:
 def area(mask: np.ndarray) -> int:
     """How many pixels of a mask, float32 (h, w), 0 to 1, are object."""
     return int((mask > 0.5).sum())
+
+
+def reduced_mask(mask: np.ndarray, shape: tuple[int, ...]) -> np.ndarray:
+    """float32 (h, w), 0 to 1, of a mask bool (H, W) that is no smaller; what is smaller than the new pixels is kept."""
+    reduced = cv2.resize(mask.astype(np.float32), shape[1::-1], interpolation=cv2.INTER_AREA)
+    return np.asarray(reduced if (reduced > 0.5).any() else (reduced > 0).astype(np.float32))
 
 
 def on_grid(values: np.ndarray) -> np.ndarray:

@@ -13,6 +13,7 @@ from vidinpaint.masks.growing import AUTO, grown
 from vidinpaint.masks.key_masks import REMEDY, read_keys
 from vidinpaint.masks.sources.interface import DetectingSource, ReadMasks, TargetClip
 from vidinpaint.tracking.detections import PART_OF_BOX, visible_spans
+from vidinpaint.tracking.mask_network import TRACKING
 from vidinpaint.tracking.object_in_box import U2NETP
 from vidinpaint.tracking.picture_features import PICTURE_FEATURES
 from vidinpaint.tracking.sam2 import SAM2_WEIGHTS
@@ -34,7 +35,7 @@ class Track(DetectingSource, Learned):
     tracker: str = setting("", "sam2, or the folder of its weights; empty: the tracker that comes with vidinpaint.")
     device: str = setting("auto", "Device of sam2: auto, cpu, cuda, cuda:1 ...")
 
-    known_weights: ClassVar[tuple[Weights, ...]] = (PICTURE_FEATURES, U2NETP, *SAM2_WEIGHTS)
+    known_weights: ClassVar[tuple[Weights, ...]] = (PICTURE_FEATURES, TRACKING, U2NETP, *SAM2_WEIGHTS)
 
     def __post_init__(self) -> None:
         super().__post_init__()

@@ -1,8 +1,10 @@
 """The cues from which the network draws a mask say what they should."""
 
 import numpy as np
+import pytest
 
 from tests.tracking.scenes import flying_ball, similarity
+from vidinpaint.tracking.mask_network import MaskNetwork
 from vidinpaint.tracking.matching import SIDE, Labelled, best_matches, with_places
 from vidinpaint.tracking.object_memory import ObjectMemory
 from vidinpaint.tracking.picture_features import PictureFeatures
@@ -27,3 +29,13 @@ def test_the_region_and_the_last_mask_move_with_the_object() -> None:
     region = look.region
     np.testing.assert_allclose([region.x + region.width / 2, region.y + region.height / 2], (69.5, 54.5), atol=1.5)
     assert similarity(look.cues[..., 0] > 0, look.on_grid(truth[1]) > 0.5) > 0.85
+
+
+def test_the_network_cannot_drop_what_was_the_object_and_looks_like_it(monkeypatch: pytest.MonkeyPatch) -> None:
+    frames, truth = flying_ball([(60, 50), (69, 54)])
+    look, network = (
+        ObjectMemory(PictureFeatures(), frames[0], truth[0].astype(np.float32)).look(frames[1]),
+        MaskNetwork(),
+    )
+    monkeypatch.setattr(network, "_network", lambda cues: np.full((1, 1, *cues.shape[:2]), -99, np.float32))
+    assert similarity(network(look) > 0.5, truth[1]) > 0.8

@@ -15,9 +15,11 @@ from vidinpaint.weights.catalogue import Weights, find
 from vidinpaint.weights.onnx_network import OnnxNetwork
 
 TRACKING = Weights("tracking", "tracking", "tracking.onnx", "our small network: draws what is tracked", bundled=True)
-HOLD = 5.0
-"""Log odds for what was the object and still looks like it. The network alone dropped the side of a car that turned,
-and a part that stays spoils a removal more than one too many."""
+HOLD = 5.0  # log odds for what was the object and still looks like it
+CARRIED_THERE, ALIKE, STEEP = -0.2, 0.3, 20.0
+"""Both cues from which on a pixel stays the object whatever the network says, and how fast its log odds then rise.
+The network alone dropped the side of a car that turned, and all but one of a group; a part that stays in the picture
+spoils a removal more than one too many that goes."""
 
 
 class MaskNetwork:
@@ -29,8 +31,10 @@ class MaskNetwork:
 
     def __call__(self, look: Look) -> np.ndarray:
         """float32 (H, W), 0 to 1: how probably each pixel of the picture is the object."""
-        agreed = np.minimum(look.cues[..., CARRIED], look.cues[..., SCORE]).clip(0)
-        return probabilities(look, self._network(look.cues)[0, 0] + HOLD * agreed)
+        carried, score = look.cues[..., CARRIED], look.cues[..., SCORE]
+        logits = self._network(look.cues)[0, 0] + HOLD * np.minimum(carried, score).clip(0)
+        least = STEEP * np.minimum(carried - CARRIED_THERE, score - ALIKE)
+        return probabilities(look, np.maximum(logits, least))
 
 
 def probabilities(look: Look, logits: np.ndarray) -> np.ndarray:

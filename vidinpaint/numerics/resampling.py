@@ -12,6 +12,13 @@ def shrunk(picture: np.ndarray, longest: int) -> np.ndarray:
     return np.asarray(cv2.resize(picture, size, interpolation=cv2.INTER_AREA))
 
 
+def as_square(picture: np.ndarray, side: int) -> np.ndarray:
+    """A picture (h, w) or (h, w, C), stretched to side x side pixels; smoothly, also where it is enlarged."""
+    height, width = picture.shape[:2]
+    reduced = cv2.resize(picture, (min(width, side), min(height, side)), interpolation=cv2.INTER_AREA)
+    return np.asarray(cv2.resize(reduced, (side, side)))
+
+
 def block_means(picture: np.ndarray, side: int) -> np.ndarray:
     """The means of a picture (H, W) or (H, W, C) in blocks of side x side; the edge is repeated to complete them."""
     height, width = picture.shape[:2]

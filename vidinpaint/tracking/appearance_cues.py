@@ -7,8 +7,9 @@ from typing import NamedTuple
 import cv2
 import numpy as np
 
+from vidinpaint.numerics.resampling import as_square
 from vidinpaint.tracking.matching import SIDE, Descriptors, Labelled, best_matches, with_places
-from vidinpaint.tracking.picture_features import GRID, PictureFeatures, as_square
+from vidinpaint.tracking.picture_features import GRID, PictureFeatures
 from vidinpaint.tracking.target_model import TargetModel
 
 COMPONENTS = 8  # of the descriptors that are cues themselves: like colours, they show what belongs together

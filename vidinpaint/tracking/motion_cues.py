@@ -8,9 +8,9 @@ import numpy as np
 from vidinpaint.core.window import Box
 from vidinpaint.flow.dis import Dis
 from vidinpaint.numerics.channels import channel_max, lengths
-from vidinpaint.numerics.resampling import shifted, warped
+from vidinpaint.numerics.resampling import as_square, shifted, warped
 from vidinpaint.numerics.threads import in_threads, one_opencv_thread
-from vidinpaint.tracking.picture_features import GRID, as_square
+from vidinpaint.tracking.picture_features import GRID
 
 SIDE = 2 * GRID  # pixels of a region in which flow is estimated
 LEAST_REACH = 0.06  # of the picture's longer side: how far around its region even a small object is looked for

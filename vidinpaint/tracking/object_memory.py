@@ -7,9 +7,10 @@ import numpy as np
 
 from vidinpaint.core.window import Box
 from vidinpaint.numerics.morphology import bounding_box
+from vidinpaint.numerics.resampling import as_square
 from vidinpaint.tracking.appearance_cues import AppearanceCues, Described
 from vidinpaint.tracking.motion_cues import Sighting, motion_cues, object_motion
-from vidinpaint.tracking.picture_features import FEATURES, GRID, PictureFeatures, as_square, in_blocks
+from vidinpaint.tracking.picture_features import FEATURES, GRID, PictureFeatures, in_blocks
 
 CUES, BLOCK = 33, 4
 CHANNELS = CUES + FEATURES // BLOCK**2

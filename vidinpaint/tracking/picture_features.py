@@ -6,7 +6,7 @@ The first fifteen blocks of EfficientNet-Lite0 (Tan and Le 2019), trained to nam
 import cv2
 import numpy as np
 
-from vidinpaint.numerics.resampling import block_means
+from vidinpaint.numerics.resampling import as_square, block_means
 from vidinpaint.weights.catalogue import Weights, find
 from vidinpaint.weights.onnx_network import OnnxNetwork
 
@@ -48,10 +48,3 @@ class PictureFeatures:
 def in_blocks(features: np.ndarray, side: int) -> np.ndarray:
     """float32 (F, GRID / side, GRID / side): the means of features (GRID * GRID, F) in blocks of side x side places."""
     return block_means(features.T.reshape(-1, GRID), side).reshape(-1, GRID // side, GRID // side)
-
-
-def as_square(picture: np.ndarray, side: int) -> np.ndarray:
-    """A picture (h, w) or (h, w, C), stretched to side x side pixels; smoothly, also where it is enlarged."""
-    height, width = picture.shape[:2]
-    reduced = cv2.resize(picture, (min(width, side), min(height, side)), interpolation=cv2.INTER_AREA)
-    return np.asarray(cv2.resize(reduced, (side, side)))

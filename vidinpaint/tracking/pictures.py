@@ -24,7 +24,7 @@ class Pictures:
         if not self._first <= frame < self._first + len(self._held):
             self._first = frame - frame % CHUNK
             self._held = self._read(self._first, min(self._first + CHUNK, len(self._footage)))
-        return np.asarray(self._held[frame - self._first])
+        return np.array(self._held[frame - self._first])  # a view that is kept would keep the whole chunk
 
     def _read(self, start: int, stop: int) -> np.ndarray:
         pictures: list[np.ndarray] = []

@@ -8,12 +8,12 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Any
 
-import cv2
 import numpy as np
 import torch
 
 from vidinpaint.core.errors import WeightsError
 from vidinpaint.core.window import Box
+from vidinpaint.tracking.view import reduced_mask
 from vidinpaint.weights.network_folder import last_change, network_from_folder, one_error, quiet
 from vidinpaint.weights.running import deterministic
 
@@ -83,8 +83,7 @@ class Sam2Memory:
 
     def learn(self, frame: int, picture: np.ndarray, mask: np.ndarray) -> None:
         """Take over where the object is in a frame: mask bool (H, W), not empty."""
-        share = cv2.resize(mask.astype(np.float32), (self._side, self._side), interpolation=cv2.INTER_AREA)
-        marked = share > 0.5 if (share > 0.5).any() else share > 0  # what is smaller than a pixel is kept
+        marked = reduced_mask(mask, (self._side, self._side)) > 0.5
         self._processor.add_inputs_to_inference_session(self._session, frame, OBJECT, input_masks=marked)
         self._run(frame, picture, backwards=False)
 

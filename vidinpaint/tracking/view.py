@@ -55,7 +55,7 @@ def area(mask: np.ndarray) -> int:
 
 
 def reduced_mask(mask: np.ndarray, shape: tuple[int, ...]) -> np.ndarray:
-    """float32 (h, w), 0 to 1, of a mask bool (H, W) that is no smaller; what is smaller than the new pixels is kept."""
+    """float32 (h, w), 0 to 1, of a mask bool (H, W); what is smaller than the new pixels is kept."""
     reduced = cv2.resize(mask.astype(np.float32), shape[1::-1], interpolation=cv2.INTER_AREA)
     return np.asarray(reduced if (reduced > 0.5).any() else (reduced > 0).astype(np.float32))
 

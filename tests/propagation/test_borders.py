@@ -60,3 +60,9 @@ def test_nothing_to_close_is_nothing_done() -> None:
     assert close_borders(empty, 12) is empty
     whole = canvas(given.pixels, np.ones_like(masks))
     assert np.array_equal(close_borders(whole, 12).pixels, given.pixels)
+
+
+def test_a_line_along_the_lowest_border_draws_no_glow() -> None:
+    pixels, masks = np.full((1, 60, 60, 3), 0.4, np.float32), box_masks(1, 60, 60, (15, 15, 30, 30))
+    pixels[:, 45] = 0.9
+    assert np.abs(close_borders(canvas(pixels, masks), 12).pixels - pixels).max() < 0.01

@@ -18,6 +18,7 @@ from vidinpaint.numerics.threads import in_threads
 
 ALONG = 2.0  # pixels: sigma over which steps are averaged
 PLAIN = 2 / 255  # contrast, beyond the usual one, at which a step counts a quarter: an edge would spread as a glow
+BESIDE = 4  # known pixels around a mask; in a single row, a line that runs along its border has no contrast
 
 
 def close_borders(canvas: Canvas, reach: float) -> Canvas:
@@ -35,7 +36,7 @@ def close_borders(canvas: Canvas, reach: float) -> Canvas:
     def close(t: int) -> None:
         box = bounding_box(inpainted[t])
         if box:
-            region = (t, *box.expanded(1, 1, *shape).slices)
+            region = (t, *box.expanded(BESIDE, BESIDE, *shape).slices)
             ground = np.True_ if canvas.doubted is None else ~canvas.doubted[region]
             pixels[region] = _closed(pixels[region], inpainted[region] & ground, ~inpainted[region] & ground, reach)
 

@@ -5,6 +5,8 @@ import numpy as np
 from tests.scenes import texture
 from vidinpaint.flow.dis import Dis
 from vidinpaint.flow.estimate import first_flow
+from vidinpaint.flow.passing_things import passing_things
+from vidinpaint.numerics.morphology import dilate
 from vidinpaint.propagation.propagate import propagate_once
 
 FRAMES, HEIGHT, WIDTH, SIZE, SPEED = 32, 96, 240, 24, 5
@@ -46,3 +48,11 @@ def test_what_sways_in_its_place_belongs_to_the_background() -> None:
     flow = first_flow(Dis(), frames, masks).background
     assert flow.passing is not None
     assert flow.passing[other].mean() < 0.1
+
+
+def test_where_everything_seems_to_pass_the_pixels_beside_the_mask_stay_known() -> None:
+    _, masks, _ = _scene(travels=False)
+    flow = np.full((FRAMES - 1, HEIGHT, WIDTH, 2), (20, 0), np.float32)
+    passing = passing_things(flow, -flow, [0 * flow] * 2, masks, np.zeros(FRAMES - 1, bool))
+    assert passing.mean() > 0.5
+    assert not passing[dilate(masks, 8)].any()

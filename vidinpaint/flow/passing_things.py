@@ -23,6 +23,9 @@ REMEMBERED = 0.97  # share of a way that still counts a frame later, so that err
 MIN_WAY, MIN_SIZES = 4.0, 0.22  # pixels, and sizes of a thing, that it travels at least
 BESIDE = 12  # pixels beside a mask where flow may be that of the masked object itself
 EDGE = 2  # pixels around a thing that its colours have mixed with
+MAX_SHARE = 0.5
+"""Of a frame. More is the background itself, whose flow has failed in the blur of a fast pan. The pixels beside the mask
+then stay known: without them, the fill would be a patch in the shape of the object."""
 GRAIN = np.ones((5, 5), np.uint8)  # samples; what is smaller is an error of the flow
 
 
@@ -92,4 +95,5 @@ def _things(moving: np.ndarray, way: np.ndarray, mask: np.ndarray) -> np.ndarray
     things = enlarged[:height, :width].view(bool) & ~mask
     outlines, _ = cv2.findContours(things.astype(np.uint8), cv2.RETR_EXTERNAL, cv2.CHAIN_APPROX_SIMPLE)
     hulls = cv2.drawContours(things.astype(np.uint8), [cv2.convexHull(one) for one in outlines], -1, 1, cv2.FILLED)
-    return dilate(hulls > 0, EDGE) & ~mask
+    has_failed = np.count_nonzero(hulls) > MAX_SHARE * mask.size
+    return dilate(hulls > 0, EDGE) & ~(dilate(mask, BESIDE) if has_failed else mask)

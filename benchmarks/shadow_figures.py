@@ -11,6 +11,7 @@ import cv2
 import numpy as np
 from motion_scenes import read_outlines
 from numpy.random import Generator
+from tracked_things import Thing
 
 WIDTH, HEIGHT = 320, 192
 Outline = list[np.ndarray]
@@ -54,11 +55,15 @@ def rigid(random: Generator, frames: int) -> list[Outline]:
 
 
 def real(random: Generator, frames: int, folder: Path) -> list[Outline]:
-    masks = to_and_fro(random, read_outlines(folder), frames).view(np.uint8)
+    return outlined(to_and_fro(random, read_outlines(folder), frames).view(np.uint8))[0]
+
+
+def outlined(masks: np.ndarray) -> tuple[list[Outline], np.ndarray, float]:
+    """Of masks uint8 (T, H, W); with the places of their feet (T, 2) and their height, in pixels."""
     x, y, width, height = cv2.blur(np.float32([cv2.boundingRect(mask) for mask in masks]), (1, 5)).T
     outlines = (cv2.findContours(mask, cv2.RETR_EXTERNAL, cv2.CHAIN_APPROX_SIMPLE)[0] for mask in masks)
-    feet = np.column_stack([x + width / 2, y + height])
-    return [[(one[:, 0] - foot) / height.mean() for one in outline] for outline, foot in zip(outlines, feet)]
+    feet, unit = np.column_stack([x + width / 2, y + height]), height.mean()
+    return [[(one[:, 0] - foot) / unit for one in outline] for outline, foot in zip(outlines, feet)], feet, unit
 
 
 def to_and_fro(random: Generator, clip: np.ndarray, frames: int) -> np.ndarray:
@@ -102,6 +107,20 @@ class Figure(NamedTuple):
                 cv2.fillPoly(page, [np.int32(16 * corners)], 255, cv2.LINE_AA, 4)
             cv2.dilate(page, np.ones((1 + int(thickness * pose[1, 1]), 1), np.uint8), page)
         return pages * np.float32(1 / 255)
+
+
+def cut_out(random: Generator, thing: Thing, places: np.ndarray, size: float) -> tuple[Figure, np.ndarray]:
+    """A real thing, and its colours float32 (T, HEIGHT, WIDTH, 3): often duller, as most coats are."""
+    times = to_and_fro(random, np.flatnonzero(thing.masks.any((1, 2))), len(places))
+    outlines, feet, unit = outlined(thing.masks[times].view(np.uint8))
+    pose = np.diag([random.choice([-1, 1]), 1]) * size / max(1, np.ptp(np.concatenate(outlines[0])[:, 0])) ** 0.5
+    saturation, contrast = np.minimum(random.uniform(0.15, 1.4, 2), 1)
+    mixing = (saturation * random.permutation(np.eye(3)) + (1 - saturation) / 3) * contrast / 255
+    colours = np.column_stack([mixing, np.full(3, (1 - contrast) * random.random() ** 3)])
+    moves = (np.column_stack([pose / unit, place - pose @ foot / unit]) for place, foot in zip(places, feet))
+    seen = (cv2.warpAffine(thing.frames[t], move, (WIDTH, HEIGHT)) for t, move in zip(times, moves))
+    figure = Figure(outlines, np.array([pose] * len(places)), places, np.zeros(len(places)))
+    return figure, np.stack([cv2.transform(np.float32(one), colours) for one in seen])
 
 
 def blurred(pages: np.ndarray, across: float, down: float) -> np.ndarray:

@@ -11,7 +11,8 @@ from typing import NamedTuple
 import cv2
 import numpy as np
 from numpy.random import Generator
-from shadow_figures import HEIGHT, WIDTH, Figure, between, blurred, light_beside, swaying, to_and_fro
+from shadow_figures import HEIGHT, WIDTH, Figure, between, blurred, cut_out, light_beside, swaying, to_and_fro
+from tracked_things import Thing
 
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.resampling import warped
@@ -22,11 +23,12 @@ PIXELS = np.dstack(np.indices((HEIGHT, WIDTH), np.float32)[::-1])
 
 
 class Material(NamedTuple):
-    """clips: uint8 (T, H, W, 3); outlines: folders with the masks of real objects."""
+    """clips: uint8 (T, H, W, 3); outlines: folders with the masks of real objects; things: to be cut out."""
 
     clips: list[np.ndarray]
     photos: Photos
     outlines: list[Path]
+    things: list[Thing]
 
 
 class Scene(NamedTuple):
@@ -99,6 +101,14 @@ def clothes(random: Generator, photos: Photos, figure: Figure) -> np.ndarray:
     """float32 (T, HEIGHT, WIDTH, 3): a texture that moves with a figure; often a dark one."""
     texture = photos.crop(random, 96, 96, 0.4) * min(1, between(random, 0.15, 2))
     return filmed([texture] * len(figure.places), -figure.places)
+
+
+def dressed(random: Generator, material: Material, places: np.ndarray, size: float) -> tuple[Figure, np.ndarray]:
+    """A figure and its colours: a real one, or one in `clothes`."""
+    if random.random() < 0.65:
+        return cut_out(random, material.things[random.integers(len(material.things))], places, size)
+    figure = Figure.of(random, places, size, material.outlines)
+    return figure, clothes(random, material.photos, figure)
 
 
 def mixed(below: np.ndarray, above: np.ndarray, share: np.ndarray) -> np.ndarray:
@@ -177,6 +187,12 @@ def scenes(random: Generator, material: Material) -> Iterator[Scene]:
         ground = with_spray(random, ground, own[0])
     others = [another() for _ in range(random.choice([0, 0, 0, 1, 1, 2]))]
     layers = [(clothes(random, material.photos, one), one.drawn()) for one in others]
+    if random.random() < 0.4:  # arm in arm
+        apart = size * np.array([random.choice([-1, 1]) * random.uniform(0.15, 0.7), random.normal(0, 0.12)])
+        beside = places + apart + way(random, count, between(random, 0.03, 0.6))
+        companion, colours = dressed(random, material, beside, size * between(random, 0.7, 1.5))
+        others.append(companion)
+        layers.append((colours, companion.drawn()))
     masks = dilate(sum(one.drawn() for one in own) > 0.1, int(between(random, 1.5, 4 + size / 10)))
     while True:
         seed = int(random.integers(2**31))

@@ -1,8 +1,9 @@
 """Trains the small network that finds the shadow and the reflection of an object, and writes it in ONNX format.
 
     pip install onnx
-    python benchmarks/shadow_examples.py build/shadows
-    python benchmarks/shadow_examples.py build/held_out --scenes 100 --held-out
+    python benchmarks/tracked_things.py build/things
+    python benchmarks/shadow_examples.py build/things build/shadows
+    python benchmarks/shadow_examples.py build/things build/held_out --scenes 100 --held-out
     python benchmarks/train_shadows.py build/shadows build/held_out
 
 Every 1000 steps it prints how much it finds in the held-out examples. See also `training_loop.py`.

@@ -1,4 +1,4 @@
-"""`SmallUnet`: the network behind `motion.onnx`, `shadows.onnx` and `tracking.onnx`, which have many input channels."""
+"""`SmallUnet`: the network for motion, shadows, tracking and companions, all of which have many input channels."""
 
 import torch
 from correction_network import BRANCH, blocks, doubling

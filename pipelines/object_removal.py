@@ -3,6 +3,7 @@
 from vidinpaint.core.graph import Graph
 from vidinpaint.stages.blur import MatchBlur
 from vidinpaint.stages.check import Check
+from vidinpaint.stages.companions import FindRim, SeparateCompanions
 from vidinpaint.stages.composite import Composite
 from vidinpaint.stages.crop import CropFrames, CropMask, FindCropsWithoutObjects
 from vidinpaint.stages.decode import Decode
@@ -54,6 +55,7 @@ graph = Graph(
     without_objects=FindCropsWithoutObjects(),
     shadows=FindShadows(),
     mask=IncludeShadows(),
+    rim=FindRim(),
     layers=FindLayers(),
     overlaid=CropOverlays(),
     covered=CropLayers(),
@@ -69,6 +71,7 @@ graph = Graph(
     propagated=Propagate(),
     completed=Inpaint(),
     steady=ReduceFlicker(),
+    separated=SeparateCompanions(),
     seamless=MeetSurroundings(),
     whole=ShowThingsBehind(),
     restored=RestoreExposure(),

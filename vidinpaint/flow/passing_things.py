@@ -24,8 +24,8 @@ MIN_WAY, MIN_SIZES = 4.0, 0.22  # pixels, and sizes of a thing, that it travels 
 BESIDE = 12  # pixels beside a mask where flow may be that of the masked object itself
 EDGE = 2  # pixels around a thing that its colours have mixed with
 MAX_SHARE = 0.5
-"""Of a frame. More is the background itself, whose flow has failed in the blur of a fast pan. The pixels beside the mask
-then stay known: without them, the fill would be a patch in the shape of the object."""
+"""Of a frame. More is the background itself, whose flow has failed in the blur of a fast pan. The pixels beside the
+mask then stay known: without them, the fill would be a patch in the shape of the object."""
 GRAIN = np.ones((5, 5), np.uint8)  # samples; what is smaller is an error of the flow
 
 

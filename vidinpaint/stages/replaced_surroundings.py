@@ -19,13 +19,15 @@ class MeetSurroundings:
 
     name: ClassVar[str] = "surroundings"
     phase: ClassVar[Phase] = "compute"
-    changes: ClassVar[str] = "steady"
+    changes: ClassVar[str] = "separated"
 
     def __call__(
-        self, original: ReadPixels, crop_mask: np.ndarray, flow: FlowPair, window: Window, steady: Canvas
+        self, original: ReadPixels, crop_mask: np.ndarray, flow: FlowPair, window: Window, separated: Canvas
     ) -> Canvas:
         owned = window.owned
         if flow.background:
             passing = flow.cut(owned).passing_pixels(*crop_mask.shape[1:]) if flow.with_passing else None
-            meet_surroundings(steady.pixels, lambda t, box: original(owned.start + t, box), crop_mask[owned], passing)
-        return steady
+            meet_surroundings(
+                separated.pixels, lambda t, box: original(owned.start + t, box), crop_mask[owned], passing
+            )
+        return separated

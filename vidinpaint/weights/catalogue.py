@@ -84,7 +84,10 @@ def users_weights(method: str) -> Weights:
 
 
 SHADOWS = Weights("shadows", "shadows", "shadows.onnx", "our small network: finds an object's shadow", bundled=True)
-"""Of a stage, so no method declares them."""
+COMPANIONS = Weights(
+    "companions", "companions", "companions.onnx", "our small network: keeps who is beside an object", bundled=True
+)
+"""Of stages, so no method declares them."""
 
 
 def known_weights(methods: Collection[str] | None = None) -> list[Weights]:
@@ -99,7 +102,7 @@ def _collected(methods: Collection[str] | None = None) -> tuple[list[Weights], l
     """Declared weights, and one line for each method that cannot be imported."""
     kinds, errors = registry.declaring(f"{__name__}.Learned", methods)
     declared = [weights for kind in kinds for weights in kind.known_weights]
-    return [*declared, SHADOWS] if methods is None else declared, errors
+    return [*declared, SHADOWS, COMPANIONS] if methods is None else declared, errors
 
 
 def folder() -> Path:

@@ -20,7 +20,8 @@ from vidinpaint.propagation.shadows.features import CHANNELS
 LASTING, CLEARLY = 21, 40  # the channel of the lasting difference from the ground, and its value on a thing
 HARM = 8  # further weight of such a thing
 HARD = 5  # examples of a batch that are drawn by the mistakes in them
-RAISED = 0.33  # log odds that are added afterwards: that weight lowers all of them
+SHARE = 0.2  # of the new weights; half of them saved more companions, but missed parts of deep shadows
+RAISED = 0.1  # log odds that are added afterwards: that weight lowers all of them
 
 
 class Raised(nn.Sequential):
@@ -47,12 +48,13 @@ class Correction:
         (before, things), (logits, _, shown, _) = self.targets(batch), answers(network.eval(), batch)
         return 100 * F.binary_cross_entropy_with_logits(logits, before * ~things, shown + HARM * things)
 
-    def half_way(self, network: nn.Module) -> nn.Module:
+    def mixed(self, network: nn.Module) -> nn.Module:
         mean, before = shadow_network(), self.before.state_dict()
-        mean.load_state_dict({name: (values + before[name]) / 2 for name, values in network.state_dict().items()})
+        after = network.state_dict()
+        mean.load_state_dict({name: SHARE * after[name] + (1 - SHARE) * before[name] for name in before})
         return Raised(mean)
 
 
 if __name__ == "__main__":
     own = Correction()
-    train(Task("corrected_shadows", 1000, 5e-4, CHANNELS, shadow_network, own.loss, validate, own.half_way), __doc__)
+    train(Task("corrected_shadows", 1000, 5e-4, CHANNELS, shadow_network, own.loss, validate, own.mixed), __doc__)

@@ -43,6 +43,7 @@ def test_names_and_files_are_unique_and_methods_exist() -> None:
         "restoration",
         "sam2",
         "shadows",
+        "companions",
         "tracking",
     }
     assert {entry.method for entry in known} - methods == helpers

@@ -40,6 +40,12 @@ def test_companion_and_ground_are_nearer_to_the_truth(settings: tuple[str, ...])
     assert after > before + 1
 
 
+def test_a_box_elsewhere_does_not_harm_the_companion() -> None:
+    beside_box = vidinpaint.inpaint(GIVEN, [REMOVED, "2,2,10,6"], shadows=False)
+    alone, both = (psnr(result / 255, TRUTH / 255, dilate(REMOVED, 8)) for result in (_result(), beside_box))
+    assert both > alone - 0.5
+
+
 def test_nothing_of_the_object_comes_back_and_nothing_farther_away_changes() -> None:
     error = _result().astype(int) - TRUTH
     assert np.count_nonzero(error[..., 0] - error[..., 1] > 40) < 0.002 * REMOVED.sum()

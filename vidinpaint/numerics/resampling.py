@@ -42,6 +42,14 @@ def repeated(blocks: np.ndarray, side: int, height: int | None = None, width: in
     return np.ascontiguousarray(blocks.repeat(side, -1).repeat(side, -2)[..., :height, :width])
 
 
+def repeated_in(blocks: np.ndarray, side: int, region: tuple[slice, slice]) -> np.ndarray:
+    """As `repeated`, of values (h, w), but only for some rows and columns of pixels."""
+    if side == 1:
+        return blocks[region]
+    rows, columns = (np.arange(part.start, part.stop) // side for part in region)
+    return blocks.take(rows, 0).take(columns, 1)
+
+
 def enlarged(picture: np.ndarray, side: int) -> np.ndarray:
     """A picture float32 (h, w) or (h, w, C) of blocks with side x side pixels for each; cubic."""
     return np.asarray(cv2.resize(picture, None, fx=side, fy=side, interpolation=cv2.INTER_CUBIC))

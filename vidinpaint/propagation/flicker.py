@@ -21,6 +21,7 @@ from vidinpaint.numerics.lane_warping import cell_at, is_inside, lanes_from, mot
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.median import median
 from vidinpaint.numerics.morphology import bounding_box, dilate
+from vidinpaint.numerics.resampling import repeated_in
 from vidinpaint.numerics.simd import LANES, any_of, filled, gather, load, store
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.numerics.warping import sample_colour
@@ -102,8 +103,7 @@ def _setting_in(squares: np.ndarray, inpainted: np.ndarray) -> np.ndarray:
 
 def _trust(error: np.ndarray, step: int, box: Box) -> np.ndarray:
     """float32 (h, w) in [0, 1]: that of flow with these errors at the pixels of a box; 0 across a local cut."""
-    rows, columns = (np.arange(part.start, part.stop) // step for part in box.slices)
-    error = error[box.slices] if step == 1 else error.take(rows, 0).take(columns, 1)
+    error = repeated_in(error, step, box.slices)
     around = cv2.blur(np.minimum(error, HOPELESS), (AVERAGED, AVERAGED))
     return np.asarray((error < NOT_FOLLOWED) / (1 + around / HALF_TRUSTED), np.float32)
 

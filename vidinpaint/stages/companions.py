@@ -1,5 +1,6 @@
 """SeparateCompanions: who touches the mask and stays is neither bitten nor smeared over the ground."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import ClassVar
 
@@ -34,10 +35,12 @@ class FindRim:
     def __call__(
         self, given_masks: Masks, mask_fit: MaskFit, object_mask: np.ndarray, mask: np.ndarray, window: Window
     ) -> np.ndarray | None:
-        if not (window.crops and mask_fit.rim and mask_fit == MaskFit(follows=True, rim=mask_fit.rim)):
+        fits = {*(mask_fit.groups or [mask_fit])} - {MaskFit()}
+        width = max((fit.rim for fit in fits), default=0)
+        if not (window.crops and width and all(fit == MaskFit(follows=True, rim=fit.rim) for fit in fits)):
             return None
         given = given_masks.read(window.read_start, window.read_stop)
-        return np.asarray(object_mask & ~given & ~dilate(mask & ~object_mask, mask_fit.rim, "square"))
+        return np.asarray(object_mask & ~given & ~dilate(mask & ~object_mask, width, "square"))
 
 
 @dataclass(frozen=True)
@@ -54,11 +57,11 @@ class SeparateCompanions(Settings):
 
     def __call__(
         self, clip: Clip, mask: np.ndarray, mask_fit: MaskFit, rim: np.ndarray | None, covered: np.ndarray, crop: Box,
-        original: ReadPixels, flow: FlowPair, window: Window, steady: Canvas,
+        original: ReadPixels, flow: FlowPair, window: Window, steady: Canvas, without_objects: Sequence[Box] = (),
     ) -> Canvas:  # fmt: skip
         owned, side = window.owned, min(clip.width, clip.height)
         masks, flow = mask[owned, *crop.slices], flow.cut(owned)
-        if self.on and mask_fit.outlined and not (flow.background or flow.static.all()):
+        if self.on and mask_fit.outlined and crop not in without_objects and not (flow.background or flow.static.all()):
             hidden = masks if rim is None else masks & ~rim[owned, *crop.slices]
             written, hidden = (block_any(each | covered[owned], window.block) for each in (masks, hidden))
             draft = Draft(steady, flow, lambda t, box: original(owned.start + t, box), written, hidden)

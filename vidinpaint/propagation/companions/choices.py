@@ -12,7 +12,7 @@ from vidinpaint.core.window import Box
 from vidinpaint.numerics.channels import channel_max, channel_mean, pixels_where
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.morphology import dilate, distance_outside
-from vidinpaint.numerics.resampling import block_means
+from vidinpaint.numerics.resampling import block_means, repeated_in
 from vidinpaint.propagation.companions.ground import GroundViews
 
 RESULT, SHOWN, NEAREST, SEEN, USUAL, SOLID = range(PICTURES := 6)
@@ -58,7 +58,8 @@ def choices_in(draft: Draft, ground: GroundViews, t: int, box: Box, block: int =
     facts = [
         _depth(written, block), _depth(hidden, block), hidden, written,
         draft.canvas.source[region] == Source.SYNTHESISED.value, *(plate.views / np.float32(3) for plate in plates[:2]),
-        _at(ground.speed[t], ground.step, box) * (ground.step / block / 2), _at(error, draft.flow.step, box) / 2,
+        repeated_in(ground.speed[t], ground.step, box.slices) * (ground.step / block / 2),
+        repeated_in(error, draft.flow.step, box.slices) / 2,
     ]  # fmt: skip
     cues = np.array([*_comparisons([block_means(one, block) for one in pictures]), *_in_blocks(facts, block)])
     cues /= 1 + np.abs(cues)
@@ -83,8 +84,3 @@ def _in_blocks(planes: list[np.ndarray], block: int) -> list[np.ndarray]:
 def _depth(mask: np.ndarray, block: int) -> np.ndarray:
     """The distance from its border in units of four blocks, negative outside."""
     return np.asarray((distance_outside(mask) - distance_outside(~mask)) / (4 * block))
-
-
-def _at(samples: np.ndarray, step: int, box: Box) -> np.ndarray:
-    rows, columns = (np.arange(part.start, part.stop) // step for part in box.slices)
-    return samples.take(rows, 0).take(columns, 1)

@@ -44,6 +44,11 @@ Steps = Callable[[str, Callable[[int], Arrays], Sequence[int]], list[Arrays]]
 """steps(name, compute, numbers): what compute(number) returns for each; name and number identify it within a shot."""
 
 
+def in_turn(name: str, compute: Callable[[int], Arrays], numbers: Sequence[int]) -> list[Arrays]:
+    """`Steps` that the caller's thread computes."""
+    return list(map(compute, numbers))
+
+
 @dataclass(frozen=True)
 class ReferenceFrame:
     """A frame of the shot, and where each of its pixels came from: provenance uint8 (H, W), `Source`."""
@@ -92,7 +97,7 @@ class ReferenceSet:
         self._read = read
         self.synthesise, self.has_plates = synthesise, has_plates
         self.steps: Steps = lambda name, compute, numbers: in_threads(compute, numbers)
-        self.reading_steps: Steps = lambda name, compute, numbers: list(map(compute, numbers))
+        self.reading_steps: Steps = in_turn
         self._alignments = _Alignments()
         self._undisturbed: dict[int, float] = {}
 

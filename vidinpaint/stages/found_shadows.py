@@ -1,6 +1,5 @@
 """What a `ShadowSearch` has found: `SmallShadows` in its downscaled frames, and `Shadows` at full size."""
 
-from collections.abc import Callable
 from typing import NamedTuple
 
 import cv2
@@ -65,9 +64,6 @@ class SmallShadows(NamedTuple):
             )
             mask = mask & ~kept | self.drawn.read(first, first + len(masks))
         return Shadows(mask, opaque, gain, self.exposure.cut(own), covered)
-
-    def with_regions(self, change: Callable[[np.ndarray], np.ndarray]) -> "SmallShadows":
-        return self._replace(found=change(self.found), shade=change(self.shade), in_front=change(self.in_front))
 
 
 def _extended(masks: np.ndarray, small: np.ndarray) -> np.ndarray:

@@ -1,7 +1,7 @@
 """`ShadowSearch`: finds what belongs to an object beside its masks, in windows and around reference frames alike."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from itertools import count, repeat
 
 import numpy as np
@@ -43,6 +43,7 @@ class ShadowSearch:
     overlays     which are no shadows, and may hide a part of one
     drawn        the masks as they were given, into which what is in front of the object cuts gaps
     objects      the masks of what has a shadow, beside which the others are like overlays; None: all masks
+    recent       what it has found lately
     """
 
     picture: UprightPicture
@@ -53,7 +54,7 @@ class ShadowSearch:
     overlays: Overlays
     drawn: Masks
     objects: Masks | None
-    recent: RecentShadows = field(default_factory=RecentShadows, init=False, compare=False)
+    recent: RecentShadows
 
     @property
     def is_on(self) -> bool:

@@ -27,6 +27,7 @@ from vidinpaint.propagation.shadows.lifting import lifted_share
 from vidinpaint.propagation.shadows.upright_picture import UprightPicture
 from vidinpaint.stages.exposure import MatchExposure
 from vidinpaint.stages.found_shadows import Shadows
+from vidinpaint.stages.recent_shadows import RecentShadows
 from vidinpaint.stages.shadow_search import ShadowSearch
 from vidinpaint.stages.wider_view import frames_in_view, pieces, wider_view
 from vidinpaint.video.pixels.blocks import rgb_in_blocks
@@ -71,8 +72,9 @@ class ChooseShadows(Settings):
         picture = UprightPicture.of(info.width, info.height, timeline.picture, info.turn, SIZE)
         objects = None if self.when == "always" else masks.objects
         return ShadowSearch(
-            picture, self.reach, has_shadow, self.when != "always", mask_fit.tracked, overlays, given_masks, objects
-        )
+            picture, self.reach, has_shadow, self.when != "always", mask_fit.tracked, overlays, given_masks, objects,
+            RecentShadows(given_masks),
+        )  # fmt: skip
 
 
 @dataclass(frozen=True)

@@ -38,7 +38,7 @@ from vidinpaint.execution.jobs.plan_file import known_values, read_values
 from vidinpaint.execution.jobs.report_assembly import assemble_report
 from vidinpaint.execution.jobs.report_publishing import publish_report
 from vidinpaint.execution.jobs.shared_results import SharedResults
-from vidinpaint.execution.jobs.shared_steps import share_steps
+from vidinpaint.execution.jobs.shared_steps import share_searches, share_steps
 from vidinpaint.execution.runners.last_frames import StoredLastFrames
 from vidinpaint.execution.runners.stage_watch import WindowFacts
 from vidinpaint.execution.runners.window_run import WindowRun
@@ -193,6 +193,8 @@ class ClipSession:
         """Compute and store one window, while other workers may compute others; returns the facts about it."""
         self.run.of_shot = self._share_shot
         self._store_last_frames(shared=True)
+        if len(self.plan.windows) > 1 and isinstance(self.store, DiskStore):
+            share_searches(self.store.folder, self.identity.result, self.run.values)
         window = self.plan.windows[index]
         facts = self.run.watch.of(window)
         self.run.process(window)

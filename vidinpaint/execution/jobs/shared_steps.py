@@ -1,17 +1,18 @@
 """`SharedSteps`: workers complete the reference frames of a shot together, through the job's work folder.
 
-A worker marks a step as begun, computes it and stores the result. It leaves the steps that others have begun for last,
-and computes those itself that are still not stored by then. So nobody waits, also not for a worker that has died; and
-since a step has the same result for all, it does no harm if two compute it.
+A worker claims a step, computes it and stores the result. It leaves the steps that others have claimed for last, and
+waits for them, unless their worker is lost. A step has the same result for all, so two may compute it.
 """
 
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
+from vidinpaint.execution.storage.claims import Claim
 from vidinpaint.execution.storage.folder import Folder
 from vidinpaint.execution.storage.stored_arrays import load_arrays, store_arrays
 from vidinpaint.numerics.threads import one_opencv_thread
 from vidinpaint.reference_frames.reference_set import Arrays, reference_sets
+from vidinpaint.stages.shadow_search import ShadowSearch
 
 
 def share_steps(folder: Folder, run: str, shot_values: Mapping[str, Any]) -> None:
@@ -19,6 +20,13 @@ def share_steps(folder: Folder, run: str, shot_values: Mapping[str, Any]) -> Non
     for references in reference_sets(shot_values):
         prefix = f"references.{run[:24]}.{shot_values['shot']:06d}"
         references.steps = references.reading_steps = SharedSteps(folder, prefix)
+
+
+def share_searches(folder: Folder, run: str, plan_values: Mapping[str, Any]) -> None:
+    """The same for the search for shadows: a window and the reference frames in it may go to different workers."""
+    for search in plan_values.values():
+        if isinstance(search, ShadowSearch):
+            search.recent.steps = SharedSteps(folder, f"references.{run[:24]}.searches")
 
 
 class SharedSteps:
@@ -33,19 +41,18 @@ class SharedSteps:
 
     def _results(self, name: str, compute: Callable[[int], Arrays], numbers: Sequence[int]) -> list[Arrays]:
         files = {number: f"{self._prefix}.{name}.{number}.npz" for number in numbers}
-        own = {number: self._store(file, compute(number)) for number, file in files.items() if self._begin(file)}
-        return [
-            own.get(number) or load_arrays(self._folder, file) or self._store(file, compute(number))
-            for number, file in files.items()
-        ]
+        claims = {number: Claim(self._folder, file) for number, file in files.items()}
 
-    def _begin(self, file: str) -> bool:
-        """Whether nobody had."""
-        is_new = self._folder.size(f"{file}.begun") is None
-        if is_new:
-            self._folder.put_text("\n", f"{file}.begun")
-        return is_new
+        def computed(number: int) -> Arrays:
+            with claims[number].held():
+                arrays = compute(number)
+                store_arrays(self._folder, files[number], arrays)
+            return arrays
 
-    def _store(self, file: str, arrays: Arrays) -> Arrays:
-        store_arrays(self._folder, file, arrays)
-        return arrays
+        def awaited(number: int) -> Arrays:
+            claims[number].wait()
+            stored = load_arrays(self._folder, files[number])
+            return computed(number) if stored is None else stored
+
+        own = {number: computed(number) for number in numbers if claims[number].is_free()}
+        return [own[number] if number in own else awaited(number) for number in numbers]

@@ -97,6 +97,8 @@ STEPS: dict[str, dict[str, Step]] = {
             function="vidinpaint.flow.estimate.much_clings", instead=lambda *_: True
         ),
         "layers for what passes behind": Step(("layers.on=false",)),
+        "telling companions from the ground": Step(("companions.on=false",)),
+        "removing remnants": Step(("remnants.on=false",)),
     },
 }
 """By the kind of mask."""

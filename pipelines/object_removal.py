@@ -24,6 +24,7 @@ from vidinpaint.stages.overlays import CropOverlays, FindOverlays, RestoreOverla
 from vidinpaint.stages.plan import MakePlanWithBlocks
 from vidinpaint.stages.propagate import Propagate
 from vidinpaint.stages.reference_frames import CompleteReferenceFrames
+from vidinpaint.stages.remnants import FindRemnants, FollowGround, IncludeRemnants, RemoveRemnants
 from vidinpaint.stages.replaced_surroundings import MeetSurroundings
 from vidinpaint.stages.resting import FindMoving, PropagateAtRest
 from vidinpaint.stages.scan import Scan
@@ -80,9 +81,13 @@ graph = Graph(
     finished=LiftShadow(),
     checked=Check(),
     beginning=KeepBeginning(),
+    scene=FollowGround(),
     composited=Composite(),
     joined=JoinWindows(),
     with_layers=DrawLayers(),
-    result=RestoreOverlays(),
+    with_overlays=RestoreOverlays(),
+    patches=FindRemnants(),
+    written=IncludeRemnants(),
+    result=RemoveRemnants(),
     segment=Encode(),
 )

@@ -44,7 +44,7 @@ RUNNER_INPUTS: dict[Phase, tuple[str, ...]] = {
 }
 """The values that the runner provides from each phase on; no stage may make a value of such a name."""
 PLAN, MASKS, MARKS, MASK, FINISHED = "plan", "masks", "marks", "mask", "finished"
-CHECKED, SEGMENT = "checked", "segment"
+CHECKED, WRITTEN, SEGMENT = "checked", "written", "segment"
 REQUIRED_OUTPUTS: dict[str, Phase] = {
     PLAN: "plan",  # `vidinpaint.core.window.Plan`: shots and windows
     MASKS: "plan",  # the clip's masks: boxes(index), notes
@@ -56,6 +56,7 @@ REQUIRED_OUTPUTS: dict[str, Phase] = {
 OPTIONAL_OUTPUTS: dict[str, Phase] = {
     MARKS: "plan",  # `vidinpaint.marks.placed.Marks`; with it, the report shows the marks that were un-blended
     CHECKED: "compute",  # `CropCheck`; with it, a bad window is tried again
+    WRITTEN: "merge",  # as the mask, with what was changed beside it; with it, layer and report show that, too
 }
 """Values that execution reads where a pipeline makes them."""
 

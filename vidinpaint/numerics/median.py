@@ -1,5 +1,6 @@
 """`median`: that of NumPy without its checks, and five times as fast; `robust_deviation` for kernels."""
 
+import cv2
 import numpy as np
 
 from vidinpaint.numerics.kernels import kernel, run_in_ranges, vector_inner
@@ -27,6 +28,17 @@ def median_of_known(values: np.ndarray, unknown: np.ndarray) -> np.ndarray:
     typical = np.zeros(unknown.shape[1:], np.float32)
     run_in_ranges(_median, len(typical), values, unknown, typical)
     return typical
+
+
+def median_of_views(views: np.ndarray, chosen: np.ndarray, otherwise: np.ndarray) -> np.ndarray:
+    """float32 (H, W, 3): that of pictures (n, H, W, 3) where they are chosen, bool (n, H, W); or another picture."""
+    used = chosen.any((1, 2))
+    if not used.any():
+        return otherwise
+    rows, unused = (int(used.sum()), len(otherwise), -1), (~chosen[used]).view(np.uint8).reshape(-1, chosen.shape[2])
+    values = views[used].astype(np.float32, copy=False).reshape(rows)
+    typical = median_of_known(values, cv2.merge([unused] * 3).reshape(rows) > 0).reshape(otherwise.shape)
+    return np.where(typical < 0, otherwise, typical)
 
 
 @kernel

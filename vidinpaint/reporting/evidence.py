@@ -15,6 +15,7 @@ import numpy as np
 from vidinpaint.checking.record import WindowCheck
 from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.core.clip import Clip
+from vidinpaint.core.graph import MASK, WRITTEN
 from vidinpaint.core.window import Box, Plan, Window
 from vidinpaint.marks.placed import Marks
 from vidinpaint.numerics.resampling import repeated
@@ -140,7 +141,7 @@ class Evidence:
         """The evidence of a finished window, see `collect`, as JSON values; empty for a window without masks."""
         if not canvases:
             return {}
-        source = _source_map(window, values["mask"][window.owned], canvases)
+        source = _source_map(window, values.get(WRITTEN, values[MASK])[window.owned], canvases)
         counts = [np.bincount(frame[frame != Source.ORIGINAL], minlength=len(Source)).tolist() for frame in source]
         clips = [value for value in values.values() if isinstance(value, Clip)]
 
@@ -185,5 +186,6 @@ def _source_map(window: Window, masks: np.ndarray, canvases: Sequence[Canvas]) -
     source = np.zeros(masks.shape, np.uint8)
     for crop, canvas in zip(window.crops, canvases):
         source[:, *crop.slices] = repeated(canvas.source, window.block, crop.height, crop.width)
+    np.maximum(source, Source.PROPAGATED.value, out=source)  # what was written beyond the canvases
     source *= masks
     return source

@@ -192,7 +192,9 @@ def _fitted(reader: Reader, timeline: Timeline, given: Masks, fit: MaskFit) -> M
     if not fit.follows or fit.tracked or given.grown:
         return masks
     if not fit.rim:
-        return masks.with_note("the masks outline an object: its shadow goes with it, unless --no-shadows is given")
+        return masks.with_note(
+            "the masks outline an object: its shadow and small missed parts go, too (--no-shadows: not)"
+        )
     note = f"the masks end inside what they mark: {fit.rim} pixels more were inpainted around (--grow 0: none)"
     wider = masks.edited((), lambda start, stop, drawn: grown(drawn, fit.rim), note)
     if not fit.blurred:

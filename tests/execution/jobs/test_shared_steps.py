@@ -1,7 +1,10 @@
-"""Workers divide the reference frames among them, wait for nobody, and get what one would alone."""
+"""Workers divide the reference frames among them, wait for nobody who is lost, and get what one would alone."""
 
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from threading import Event
+from time import sleep
 
 import cv2
 import numpy as np
@@ -12,6 +15,7 @@ from tests.stages.test_mask_fit import with_shadow
 from vidinpaint.execution.jobs.job import Job
 from vidinpaint.execution.jobs.shared_steps import SharedSteps, share_steps
 from vidinpaint.execution.jobs.worker import Inpainted, Task, Worker
+from vidinpaint.execution.storage import claims
 from vidinpaint.execution.storage.folder import LocalFolder
 from vidinpaint.reference_frames import reference_set
 from vidinpaint.reference_frames.alignment import ShotFrame
@@ -50,7 +54,10 @@ def test_damaged_steps_are_computed_again(tmp_path: Path, damage: Callable[[byte
     assert np.array_equal(completed(tmp_path), expected)
 
 
-def test_what_another_has_begun_comes_last_and_is_not_waited_for(tmp_path: Path) -> None:
+def test_what_another_has_begun_comes_last_and_is_taken_over_if_they_fall_silent(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(claims, "SILENCE", 0.1)
     steps, order = SharedSteps(LocalFolder(str(tmp_path)), "shot"), []
 
     def compute(number: int) -> Filling:
@@ -61,6 +68,23 @@ def test_what_another_has_begun_comes_last_and_is_not_waited_for(tmp_path: Path)
 
     assert [filling[0][0] for filling in steps("seen", compute, range(3))] == [0, 1, 2]
     assert order == [0, 1, 2, 0]
+
+
+def test_a_long_step_of_a_living_worker_is_waited_for(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(claims, "HEARTBEAT", 0.05)
+    monkeypatch.setattr(claims, "SILENCE", 2.0)
+    monkeypatch.setattr("vidinpaint.execution.storage.folder.sync", lambda _: None)  # a busy disk takes seconds
+    steps, begun = SharedSteps(LocalFolder(str(tmp_path)), "shot"), Event()
+
+    def slow(number: int) -> list[np.ndarray]:
+        begun.set()
+        sleep(3)
+        return []
+
+    with ThreadPoolExecutor() as other:
+        other.submit(steps, "seen", slow, [0])
+        assert begun.wait(60)
+        assert steps("seen", lambda _: pytest.fail("computed again"), [0]) == [[]]
 
 
 @pytest.mark.slow
@@ -81,11 +105,13 @@ def test_workers_share_what_is_found_around_reference_frames(tmp_path: Path, mon
             cv2.imwrite(str(tmp_path / name / f"{t:03}.png"), picture if picture.ndim == 3 else picture * np.uint8(255))
     clip, masks, output, work = (str(tmp_path / name) for name in ("frames", "masks", "out.mp4", "work"))
     job = Job(clip, (masks,), output, work, settings={"plan": {"length": 4, "context": 1}})
+    monkeypatch.setattr("vidinpaint.stages.shadow_search.gain_of", lambda *_: None)  # a gain is not shared
     found, shot_frames = [], reference_frames._shot_frames
     monkeypatch.setattr(reference_frames, "_shot_frames", lambda *given: found.append(given[1:]) or shot_frames(*given))
     assert isinstance(Worker()(Task("inpaint", job, 0)), Inpainted)
     assert {file.name.split(".")[3] for file in Path(work).glob("references.*")} >= {"passing", "shadows"}
     for name in ("pieces", "passing_in"):
         monkeypatch.setattr(reference_frames, name, lambda *_: pytest.fail("computed again"))
+    monkeypatch.setattr("vidinpaint.stages.shadow_search.find_shadows", lambda *_: pytest.fail("searched again"))
     assert isinstance(Worker()(Task("inpaint", job, 1)), Inpainted)
     assert np.array_equal(*found)

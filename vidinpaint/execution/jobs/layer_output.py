@@ -16,7 +16,7 @@ import numpy as np
 from vidinpaint.core.canvas import Canvas
 from vidinpaint.core.clip import Clip
 from vidinpaint.core.errors import StorageError
-from vidinpaint.core.graph import MASK, Graph
+from vidinpaint.core.graph import MASK, WRITTEN, Graph
 from vidinpaint.core.ranges import Range
 from vidinpaint.core.window import Plan, Window
 from vidinpaint.execution.checkpoints.fingerprint import window_fingerprint
@@ -62,11 +62,12 @@ class LayerOutput:
         """Store the pixels of a window that has just been computed; values: of all phases up to merge."""
         if not window.crops:
             return
-        result = values["result"]
+        result, written = values["result"], values.get(WRITTEN, values[MASK])
         if self._composite.feather:  # the layer fades by its opacity instead
-            result = replace(self._composite, feather=0)(values["clip"], values[MASK], canvases, window)
+            written = values[MASK]
+            result = replace(self._composite, feather=0)(values["clip"], written, canvases, window)
         for crop, name in zip(window.crops, self._names(window)):
-            masks = values[MASK][window.owned][:, *crop.slices]
+            masks = written[window.owned][:, *crop.slices]
             pixels = cut_out(result, self._info.colour, crop, masks, self._composite.weight(masks))
             file = self._folder.scratch(".nut")
             try:

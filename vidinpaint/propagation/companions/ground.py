@@ -5,20 +5,15 @@ from typing import NamedTuple
 import cv2
 import numpy as np
 
-from vidinpaint.core.flow_pair import NOT_FOLLOWED, FlowPair, sampled_flow
+from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.window import Box
-from vidinpaint.flow.completion import background_planes
-from vidinpaint.flow.ground_places import ground_places
+from vidinpaint.flow.ground_plane import GroundPlane
 from vidinpaint.flow.own_motion import own_speed
-from vidinpaint.flow.planar import planar_fields
 from vidinpaint.numerics.affine import translation
-from vidinpaint.numerics.median import median_of_known
-from vidinpaint.numerics.morphology import dilate
+from vidinpaint.numerics.median import median_of_views
 from vidinpaint.numerics.resampling import repeated
 
-GRID = 2  # samples of the flow from one that is used to the next
-FAR = 15  # of those, from the masks to where the plane is fitted: a companion would drag it along
-MIN_MOTION, MIN_SHARE = 0.3, 0.15  # of those per frame, and of the plane's motion, by which something moves by itself
+MIN_MOTION, MIN_SHARE = 0.3, 0.15  # samples per frame, and of the plane's motion, by which something moves by itself
 LAGS = 1, 2, 4, 7, 10, 14, 19, 26  # frames before and after
 NEAREST = 3  # views
 INSIDE, SEEN, RESTING = np.uint8(1), np.uint8(2), np.uint8(4)  # bits: what is true of a pixel in a view
@@ -39,13 +34,9 @@ class GroundViews:
     """
 
     def __init__(self, frames: np.ndarray, inpainted: np.ndarray, flow: FlowPair) -> None:
-        self._frames, self.step = frames, GRID * flow.step
-        forward = sampled_flow(flow.forward, GRID) / np.float32(self.step)
-        near = dilate(np.ascontiguousarray(inpainted[:-1, :: self.step, :: self.step]), FAR)
-        known = ~near & (flow.forward_error[:, ::GRID, ::GRID] < NOT_FOLLOWED)
-        plane = planar_fields(background_planes(forward, near, known), *near.shape[1:])
-        scale, speed = np.diag([self.step, self.step, 1]), own_speed(forward, plane, MIN_MOTION, MIN_SHARE)
-        self.places = scale @ ground_places(plane) @ np.linalg.inv(scale)
+        ground = GroundPlane.of(flow, inpainted)
+        self._frames, self.step, self.places = frames, ground.step, ground.places
+        speed = own_speed(ground.forward, ground.plane, MIN_MOTION, MIN_SHARE)
         self.speed = np.concatenate([speed, speed[-1:]])
         self._facts = INSIDE | SEEN * ~inpainted | repeated(RESTING * (self.speed == 0), self.step, *frames.shape[1:3])
 
@@ -60,15 +51,6 @@ class GroundViews:
 
         pixels = views(self._frames, cv2.INTER_LINEAR, cv2.BORDER_REPLICATE)
         facts = views(self._facts, cv2.INTER_NEAREST, cv2.BORDER_CONSTANT)
-        calm = facts == INSIDE | SEEN | RESTING
+        calm, own = facts == INSIDE | SEEN | RESTING, self._frames[t, *box.slices]
         choices = calm & (calm.cumsum(0, np.uint8) <= NEAREST), facts & SEEN > 0, facts > 0
-        return [_plate(pixels, chosen, self._frames[t, *box.slices]) for chosen in choices]
-
-
-def _plate(views: np.ndarray, chosen: np.ndarray, own: np.ndarray) -> Plate:
-    used = chosen.any((1, 2))
-    if not used.any():
-        return Plate(own, np.zeros(own.shape[:2], np.uint8))
-    rows, unused = (int(used.sum()), len(own), -1), (~chosen[used]).view(np.uint8).reshape(-1, own.shape[1])
-    median = median_of_known(views[used].reshape(rows), cv2.merge([unused] * 3).reshape(rows) > 0).reshape(own.shape)
-    return Plate(np.where(median < 0, own, median), chosen.sum(0, np.uint8))
+        return [Plate(median_of_views(pixels, chosen, own), chosen.sum(0, np.uint8)) for chosen in choices]

@@ -7,10 +7,11 @@ import numpy as np
 
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.flow.ground_places import aligned
+from vidinpaint.flow.ground_plane import GRID
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.resampling import block_means, repeated, warped
 from vidinpaint.numerics.threads import in_threads
-from vidinpaint.propagation.companions.ground import GRID, GroundViews
+from vidinpaint.propagation.companions.ground import GroundViews
 
 EVERY, RING = 4, (2, 24)  # pairs of frames that are measured; samples of the flow from the masks
 MAX_UNEXPLAINED = 0.5

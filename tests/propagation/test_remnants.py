@@ -7,7 +7,7 @@ from tests.scenes import texture
 from vidinpaint.core.window import Box
 from vidinpaint.numerics.affine import translation
 from vidinpaint.propagation.remnants.empty_ground import EmptyGround, colours_of, packed_frame
-from vidinpaint.propagation.remnants.find import find_remnants
+from vidinpaint.propagation.remnants.find import Removed, find_remnants
 from vidinpaint.propagation.remnants.spots import spots_in
 
 T, H, W = 20, 240, 320
@@ -15,11 +15,13 @@ TIME, Y, X = np.ogrid[:T, :H, :W]
 GROUND = 0.4 + 0.1 * texture(H, W, 3)
 
 
-def disc(y: float | np.ndarray, radius: float, x: float = 0) -> np.ndarray:
-    return np.hypot(X - 90 - x - 6 * TIME, Y - y) <= radius
+def disc(y: float | np.ndarray, radius: float) -> np.ndarray:
+    return np.hypot(X - 90 - 6 * TIME, Y - y) <= radius
 
 
 MASKS = disc(120, 40)
+REMOVED = Removed(np.array([(90 + 6 * t, 120) for t in range(T)]), 5000, H * W)
+BRIEFLY = TIME < 5  # too short to tell that it is carried
 
 
 def ground_with(light: np.ndarray, speed: float = 0) -> EmptyGround:
@@ -30,20 +32,25 @@ def ground_with(light: np.ndarray, speed: float = 0) -> EmptyGround:
 
 def frames_with_remnants(light: np.ndarray, frames: int = T) -> list[int]:
     ground = ground_with(light)
-    return [spot.t for spot in find_remnants([spots_in(ground, t) for t in range(frames)], ground, 5000, H * W)]
+    return [spot.t for spot in find_remnants([spots_in(ground, t) for t in range(frames)], ground, REMOVED)]
+
+
+def test_what_is_carried_may_be_larger() -> None:
+    assert frames_with_remnants(0.3 * disc(73, 8)) == [*range(T)]
 
 
 @pytest.mark.parametrize("y", [77, 120])
 def test_a_small_thing_beside_or_under_the_mask_is_one(y: int) -> None:
-    assert frames_with_remnants(0.3 * disc(y, 4)) == [*range(T)]
+    assert frames_with_remnants(0.3 * disc(y, 4) * BRIEFLY) == [*range(5)]
 
 
 OTHERS = {
     "nothing": 0 * MASKS,
     "a change of exposure": 0.01 * TIME + 0 * MASKS,
     "a ball that flies past": 0.3 * disc(40 + 8 * TIME, 4),
-    "somebody far behind the object": 0.3 * disc(72, 9),
-    "one of several fish": 0.3 * disc(77, 4) - 0.3 * disc(185, 4),
+    "somebody far behind the object": 0.3 * disc(73, 8) * BRIEFLY,
+    "a companion": 0.3 * disc(68, 14),
+    "one of several fish": 0.3 * (disc(77, 4) & BRIEFLY | disc(185, 4)),
 }
 
 

@@ -14,11 +14,11 @@ from vidinpaint.core.window import Box, Window
 from vidinpaint.flow.ground_plane import GroundPlane
 from vidinpaint.masks.fit import MaskFit
 from vidinpaint.numerics.affine import from_blocks
-from vidinpaint.numerics.morphology import areas
+from vidinpaint.numerics.morphology import areas, centre_of_mass
 from vidinpaint.numerics.resampling import block_any, repeated
 from vidinpaint.numerics.threads import in_threads, stacked
 from vidinpaint.propagation.remnants.empty_ground import MIN_FRAMES, EmptyGround, packed_frame
-from vidinpaint.propagation.remnants.find import find_remnants
+from vidinpaint.propagation.remnants.find import Removed, find_remnants
 from vidinpaint.propagation.remnants.patch import patched
 from vidinpaint.propagation.remnants.spots import Spot, spots_in
 from vidinpaint.stages.shadow_search import ShadowSearch
@@ -31,12 +31,12 @@ LARGEST = 20_000  # blocks of an object; a larger one is searched in larger bloc
 class Scene(NamedTuple):
     """What the search needs of a crop, all in blocks of block x block pixels.
 
-    area: of the object in a frame; places: see `ground_places`; kept bool (T, h, w): layers and overlays
+    places: see `ground_places`; kept bool (T, h, w): layers and overlays
     """
 
     crop: Box
     block: int
-    area: float
+    removed: Removed
     places: np.ndarray
     kept: np.ndarray
 
@@ -68,13 +68,15 @@ class FollowGround(Settings):
         has_object = shadow_search.is_on and mask_fit.outlined and crop not in without_objects
         if not (self.on and has_object and len(crop_mask) >= MIN_FRAMES):
             return None
-        sizes = areas(object_mask[:, *crop.slices])
-        area, block = float(np.median(sizes[sizes > 0])) if sizes.any() else 0.0, window.block
+        masks = np.ascontiguousarray(object_mask[:, *crop.slices])
+        sizes, centres = areas(masks), np.array([*map(centre_of_mass, masks)])
+        area, block = float(np.median(sizes[sizes > 0])) if sizes.any() else 1.0, window.block
         while area > LARGEST * block**2:
             block *= 2
         finer = from_blocks(block // window.block)
         places = np.linalg.inv(finer) @ GroundPlane.of(flow, crop_mask).places @ finer
-        return Scene(crop, block, area / block**2, places, block_any(covered, block))
+        removed = Removed(centres / block, area / block**2, object_mask[0].size / block**2)
+        return Scene(crop, block, removed, places, block_any(covered, block))
 
 
 @dataclass(frozen=True)
@@ -106,7 +108,7 @@ def _patches(scene: Scene, frames: Sequence[Clip], masks: np.ndarray, owned: ran
 
     ground = EmptyGround(stacked(small, range(len(frames))), scene.places)
     found = find_remnants(
-        in_threads(lambda t: spots_in(ground, t), owned), ground, scene.area, masks[0].size / block**2
+        in_threads(lambda t: spots_in(ground, t), owned), ground, scene.removed
     )
     return in_threads(patch, [spot for spot in found if not scene.kept[spot.t, *spot.box.slices][spot.region].any()])
 

@@ -1,77 +1,91 @@
 """`find_remnants`: the spots that are small, stay with the masks, and stand out from a ground that is well known.
 
-Somebody who passes by, or a ball, is such a spot for a moment, too. So spots are followed from frame to frame, and each
-track is judged as a whole; that also keeps a remnant from blinking. In doubt it stays: nobody has marked it.
+Somebody who passes by, or a ball, is such a spot for a moment, too. So each track of spots is judged as a whole, which
+also makes a remnant blink less. In doubt it stays: nobody has marked it.
 """
 
 from collections.abc import Sequence
 from itertools import chain, compress
+from typing import NamedTuple
 
+import cv2
 import numpy as np
 
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.propagation.remnants.elsewhere import is_seen_elsewhere
 from vidinpaint.propagation.remnants.empty_ground import TOUCHING, EmptyGround
 from vidinpaint.propagation.remnants.spots import Spot
+from vidinpaint.propagation.remnants.tracks import MAX_GROWTH, Track, centres_of, looks_of, tracks_of
 
-USUAL_AREA, USUAL_WEIGHT = 0.15, 0.0004
-"""Of a track, relative to the object and to the frame. Without the second, people far behind a large object went."""
+
+class Limits(NamedTuple):
+    """Of the medians of a track: its area relative to the object's, its weight relative to the frame's, its doubt."""
+
+    area: float
+    weight: float
+    doubt: float
+
+
+STRICT = Limits(0.15, 0.00025, 0.6)  # with more weight, people far behind a large object were removed
+CARRIED = Limits(0.2, 0.001, 1.2)
+MORE_DOUBT = 0.4  # that single spots of a track may have
+MIN_FRAMES, MIN_WAY, MAX_SLIP = 6, 16, 0.4  # of what is carried; pixels over the ground; share of these
 FREE_DOUBT, FEW, THEN = 0.9, 5, 24  # of a spot that counts as a thing of its own; their number; frames around a track
-USUAL_DOUBT, MAX_DOUBT = 0.7, 1.1  # of a track, and of a spot in it that is removed
-MAX_STEP, MAX_GROWTH, MAX_CHANGE = 32, 3.0, 60
-"""From frame to frame: pixels that a spot moves, the factor of its area, and grey levels; all together less."""
 LOOKED_FOR = 3  # spots of a track, in other frames
-GAP = 2  # frames from one spot of a track to the next, at most
 
 
-def find_remnants(spots: Sequence[Sequence[Spot]], ground: EmptyGround, area: float, frame_area: float) -> list[Spot]:
-    """Among the spots of consecutive frames; area, frame_area: pixels of the object, and of a whole frame."""
+class Removed(NamedTuple):
+    """The object: its centres float (T, 2), NaN without a mask; its usual pixels, and those of a whole frame."""
+
+    centres: np.ndarray
+    area: float
+    frame_area: float
+
+
+def find_remnants(spots: Sequence[Sequence[Spot]], ground: EmptyGround, removed: Removed) -> list[Spot]:
+    """Among the spots of consecutive frames."""
     free = [spot for spot in chain(*spots) if spot.clearance > TOUCHING + 1 and spot.doubt < FREE_DOUBT]
-    tracks = [track for track in _tracks(spots) if _clings(track, area, frame_area) and _is_rare(track, free)]
-    tracks = [*compress(tracks, in_threads(lambda track: not _is_of_scene(track, ground), tracks))]
-    return [spot for spot in chain(*tracks) if spot.doubt < MAX_DOUBT]
+
+    def judged(track: Track) -> Track:
+        if _is_carried(track, ground, removed):
+            return _within(CARRIED, track, removed)
+        track = _within(STRICT, track, removed)
+        return track if track and _is_rare(track, free) else []
+
+    touching = (track for track in tracks_of(spots) if all(spot.clearance <= TOUCHING for spot in track))
+    tracks = [*filter(None, map(judged, touching))]
+    return [*chain(*compress(tracks, in_threads(lambda track: not _is_of_scene(track, ground), tracks)))]
 
 
-def _clings(track: list[Spot], area: float, frame_area: float) -> bool:
-    """Whether it always touches the masks, and is small; the larger it is, the less doubt is allowed."""
-    if any(spot.clearance > TOUCHING for spot in track):
-        return False
-    shares = np.array([(spot.area / area, spot.weight / frame_area) for spot in track])
+def _within(limits: Limits, track: Track, removed: Removed) -> Track:
+    """Its spots that can be removed; none unless the track keeps the limits. A large one may have less doubt."""
+    shares = np.array([(spot.area / removed.area, spot.weight / removed.frame_area) for spot in track])
     usual, doubt = np.median(shares, 0), np.median([spot.doubt for spot in track])
-    is_small = (np.maximum(usual, shares.max(0) / MAX_GROWTH) < (USUAL_AREA, USUAL_WEIGHT)).all()
-    return bool(is_small and doubt + usual[0] < USUAL_DOUBT)
+    is_small = (np.maximum(usual, shares.max(0) / MAX_GROWTH) < (limits.area, limits.weight)).all()
+    is_clear = doubt + usual[0] < limits.doubt
+    return [spot for spot in track if is_small and is_clear and spot.doubt < limits.doubt + MORE_DOUBT]
 
 
-def _is_rare(track: list[Spot], free: list[Spot]) -> bool:
-    """Not if spots of its size are also apart from the masks at that time, as fish, snow or distant people are."""
-    area, times = np.median([spot.area for spot in track]), range(track[0].t - THEN, track[-1].t + THEN + 1)
-    return bool(sum(spot.t in times and 1 / MAX_GROWTH < spot.area / area < MAX_GROWTH for spot in free) <= FEW)
+def _is_carried(track: Track, ground: EmptyGround, removed: Removed) -> bool:
+    """Whether it keeps its place on the object, while it goes a long way over the ground."""
+    if len(track) < MIN_FRAMES:
+        return False
+    middle = track[len(track) // 2].t
+    on_ground = [
+        cv2.perspectiveTransform(np.array([[spot.region.shape[::-1]]]) / 2, ground.way(spot.t, spot.box, middle))[0, 0]
+        for spot in track
+    ]
+    on_object = centres_of(track) - removed.centres[[spot.t for spot in track]]
+    way, slip = (np.sqrt(12 * np.var(places, 0).sum()) for places in (on_ground, on_object))  # of a straight way
+    return bool(way > MIN_WAY and slip < MAX_SLIP * way)
 
 
-def _is_of_scene(track: list[Spot], ground: EmptyGround) -> bool:
+def _is_rare(track: Track, free: list[Spot]) -> bool:
+    """Not if similar spots are also apart from the masks at that time, as fish, snow or distant people are."""
+    others = looks_of([spot for spot in free if track[0].t - THEN <= spot.t <= track[-1].t + THEN])
+    return bool(np.count_nonzero(np.linalg.norm(others - np.median(looks_of(track), 0), axis=1) < 1) <= FEW)
+
+
+def _is_of_scene(track: Track, ground: EmptyGround) -> bool:
     clearest = sorted(track, key=lambda spot: spot.doubt)[:LOOKED_FOR]
     return 2 * sum(is_seen_elsewhere(spot, ground) for spot in clearest) >= len(clearest)
-
-
-def _tracks(spots: Sequence[Sequence[Spot]]) -> list[list[Spot]]:
-    """The most similar pairs of a track's end and a new spot are joined first."""
-    tracks: list[list[Spot]] = []
-    recent: list[list[Spot]] = []
-    for new in filter(None, spots):
-        t, free = new[0].t, dict(enumerate(new))
-        recent = [track for track in recent if t - track[-1].t <= GAP]
-        costs = np.linalg.norm(_features([track[-1] for track in recent])[:, None] - _features(new), axis=2)
-        for row, column in sorted(np.argwhere(costs < 1).tolist(), key=lambda pair: costs[*pair]):
-            if column in free and recent[row][-1].t < t:
-                recent[row].append(free.pop(column))
-        begun = [[spot] for spot in free.values()]
-        tracks += begun
-        recent += begun
-    return tracks
-
-
-def _features(spots: Sequence[Spot]) -> np.ndarray:
-    """float64 (N, 6): place, size and colour, in units of how much they may change."""
-    centres = [(spot.box.x + spot.box.width / 2, spot.box.y + spot.box.height / 2) for spot in spots]
-    rows = [(*centre, np.log(spot.area), *spot.colour) for centre, spot in zip(centres, spots)]
-    return np.asarray(np.reshape(rows, (-1, 6)) / [MAX_STEP, MAX_STEP, np.log(MAX_GROWTH), *[MAX_CHANGE * 3**0.5] * 3])

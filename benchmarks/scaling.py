@@ -14,6 +14,7 @@ import subprocess
 import sys
 import tempfile
 import time
+from concurrent.futures import ThreadPoolExecutor
 from itertools import cycle, islice
 from pathlib import Path
 from typing import Any
@@ -60,6 +61,18 @@ def seconds_on(workers: int, clip: Path) -> float:
     return times["inpainted"] - times["planned"]
 
 
+def speed_ups(clip: Path) -> dict[str, float]:
+    """Against one worker. Cores slow each other down: two runs that share nothing show what the machine allows."""
+    one, two, four = (seconds_on(workers, clip) for workers in (1, 2, 4))
+    with ThreadPoolExecutor(2) as pool:
+        separate = statistics.mean(pool.map(seconds_on, (1, 1), (clip, clip)))
+    return {"two workers": one / two, "four workers": one / four, "two separate runs": 2 * one / separate}
+
+
+def medians(rows: list[dict[str, float]]) -> dict[str, float]:
+    return {name: round(statistics.median(row[name] for row in rows), 2) for name in rows[0]}
+
+
 def peak_megabytes(clip: Path, length: int) -> int:
     frames = load_clip(clip, length, WIDTH, HEIGHT)
     with tempfile.TemporaryDirectory() as folder:
@@ -80,9 +93,8 @@ def main() -> None:
             name: round(statistics.median(frames_a_second(clips[name]) for _ in rounds), 1)
             for name in tqdm([name for name in clips if mask_folder(clips[name]).is_dir()], "objects")
         },
-        "two workers against one": {
-            name: round(statistics.median(seconds_on(1, clips[name]) / seconds_on(2, clips[name]) for _ in rounds), 2)
-            for name in tqdm(WINDOWS, "workers")
+        "against one worker": {
+            name: medians([speed_ups(clips[name]) for _ in rounds]) for name in tqdm(WINDOWS, "workers")
         },
         "peak megabytes by frames": {each: peak_megabytes(clips["reef"], each) for each in tqdm(LENGTHS, "memory")},
     }

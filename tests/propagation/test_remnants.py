@@ -8,7 +8,6 @@ from vidinpaint.core.window import Box
 from vidinpaint.numerics.affine import translation
 from vidinpaint.propagation.remnants.empty_ground import EmptyGround, colours_of, packed_frame
 from vidinpaint.propagation.remnants.find import Removed, find_remnants
-from vidinpaint.propagation.remnants.spots import spots_in
 
 T, H, W = 20, 240, 320
 TIME, Y, X = np.ogrid[:T, :H, :W]
@@ -31,8 +30,7 @@ def ground_with(light: np.ndarray, speed: float = 0) -> EmptyGround:
 
 
 def frames_with_remnants(light: np.ndarray, frames: int = T) -> list[int]:
-    ground = ground_with(light)
-    return [spot.t for spot in find_remnants([spots_in(ground, t) for t in range(frames)], ground, REMOVED)]
+    return [spot.t for spot in find_remnants(ground_with(light), range(frames), REMOVED)]
 
 
 def test_what_is_carried_may_be_larger() -> None:

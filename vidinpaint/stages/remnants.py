@@ -20,7 +20,7 @@ from vidinpaint.numerics.threads import in_threads, stacked
 from vidinpaint.propagation.remnants.empty_ground import MIN_FRAMES, EmptyGround, packed_frame
 from vidinpaint.propagation.remnants.find import Removed, find_remnants
 from vidinpaint.propagation.remnants.patch import patched
-from vidinpaint.propagation.remnants.spots import Spot, spots_in
+from vidinpaint.propagation.remnants.spots import Spot
 from vidinpaint.stages.shadow_search import ShadowSearch
 from vidinpaint.video.pixels.blocks import rgb_in_blocks
 from vidinpaint.video.pixels.colour import composite_into_planes, rgb_from_planes
@@ -107,9 +107,7 @@ def _patches(scene: Scene, frames: Sequence[Clip], masks: np.ndarray, owned: ran
         return Patch(spot.t, box, pixels, repeated(spot.region, block, box.height, box.width))
 
     ground = EmptyGround(stacked(small, range(len(frames))), scene.places)
-    found = find_remnants(
-        in_threads(lambda t: spots_in(ground, t), owned), ground, scene.removed
-    )
+    found = find_remnants(ground, owned, scene.removed)
     return in_threads(patch, [spot for spot in found if not scene.kept[spot.t, *spot.box.slices][spot.region].any()])
 
 

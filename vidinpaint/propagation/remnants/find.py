@@ -4,7 +4,7 @@ Somebody who passes by, or a ball, is such a spot for a moment, too. So each tra
 also makes a remnant blink less. In doubt it stays: nobody has marked it.
 """
 
-from collections.abc import Sequence
+from functools import cache, partial
 from itertools import chain, compress
 from typing import NamedTuple
 
@@ -14,7 +14,7 @@ import numpy as np
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.propagation.remnants.elsewhere import is_seen_elsewhere
 from vidinpaint.propagation.remnants.empty_ground import TOUCHING, EmptyGround
-from vidinpaint.propagation.remnants.spots import Spot
+from vidinpaint.propagation.remnants.spots import Spot, spots_in
 from vidinpaint.propagation.remnants.tracks import MAX_GROWTH, Track, centres_of, looks_of, tracks_of
 
 
@@ -28,6 +28,7 @@ class Limits(NamedTuple):
 
 STRICT = Limits(0.15, 0.00025, 0.6)  # with more weight, people far behind a large object were removed
 CARRIED = Limits(0.2, 0.001, 1.2)
+PROMISING, EVERY = CARRIED._replace(doubt=0.75), 4  # of a spot for which all frames are searched; frames
 MORE_DOUBT = 0.4  # that single spots of a track may have
 MIN_FRAMES, MIN_WAY, MAX_SLIP = 6, 16, 0.4  # of what is carried; pixels over the ground; share of these
 FREE_DOUBT, FEW, THEN = 0.9, 5, 24  # of a spot that counts as a thing of its own; their number; frames around a track
@@ -42,8 +43,13 @@ class Removed(NamedTuple):
     frame_area: float
 
 
-def find_remnants(spots: Sequence[Sequence[Spot]], ground: EmptyGround, removed: Removed) -> list[Spot]:
-    """Among the spots of consecutive frames."""
+def find_remnants(ground: EmptyGround, frames: range, removed: Removed) -> list[Spot]:
+    """In consecutive frames that are inpainted. Most removals have none, which a few of the frames tell."""
+    spots_of = cache(partial(spots_in, ground))
+    sampled = (spot for spot in chain(*in_threads(spots_of, frames[::EVERY])) if spot.clearance <= TOUCHING)
+    if not any(_within(PROMISING, [spot], removed) for spot in sampled):
+        return []
+    spots = in_threads(spots_of, frames)
     free = [spot for spot in chain(*spots) if spot.clearance > TOUCHING + 1 and spot.doubt < FREE_DOUBT]
 
     def judged(track: Track) -> Track:

@@ -22,6 +22,8 @@ def patched(spot: Spot, ground: EmptyGround, read: ReadPixels, crop: Box, block:
     """
     box, to_pixels = spot.box.in_pixels(block, crop), from_blocks(block)
     own, sources = read(spot.t, box), ground.sources(spot.t, spot.box)
+    if not sources:
+        return own
 
     def view(other: int) -> np.ndarray:
         way = translation(crop.x, crop.y) @ to_pixels @ ground.way(spot.t, spot.box, other) @ np.linalg.inv(to_pixels)

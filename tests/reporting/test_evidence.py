@@ -139,6 +139,16 @@ def test_small_areas_stay_visible_after_downscaling() -> None:
     assert np.abs(column[:3].astype(int) - SOURCE_COLOURS[Source.UNFILLED]).max() < 12
 
 
+def test_what_was_written_beside_the_mask_counts_as_propagated() -> None:
+    result = Evidence(plan(), info(), StaticMasks())
+    window = result.plan.windows[0]
+    values, canvases = results(window)
+    written = values["mask"].copy()
+    written[:, 0, :7] = True
+    result.collect(window, {**values, "written": written}, canvases, None)
+    assert result.counts[0, Source.PROPAGATED] == 36 * 20 + 7
+
+
 def test_images_stay_small_whatever_they_show() -> None:
     noise = np.random.default_rng(0).integers(0, 256, (360, 640, 3)).astype(np.uint8)
     assert len(jpeg(noise)) < 90_000

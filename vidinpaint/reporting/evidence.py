@@ -141,7 +141,10 @@ class Evidence:
         """The evidence of a finished window, see `collect`, as JSON values; empty for a window without masks."""
         if not canvases:
             return {}
-        source = _source_map(window, values.get(WRITTEN, values[MASK])[window.owned], canvases)
+        masks = values[MASK][window.owned]
+        source = _source_map(window, masks, canvases)
+        if WRITTEN in values:
+            source[values[WRITTEN][window.owned] > masks] = Source.PROPAGATED
         counts = [np.bincount(frame[frame != Source.ORIGINAL], minlength=len(Source)).tolist() for frame in source]
         clips = [value for value in values.values() if isinstance(value, Clip)]
 
@@ -186,6 +189,5 @@ def _source_map(window: Window, masks: np.ndarray, canvases: Sequence[Canvas]) -
     source = np.zeros(masks.shape, np.uint8)
     for crop, canvas in zip(window.crops, canvases):
         source[:, *crop.slices] = repeated(canvas.source, window.block, crop.height, crop.width)
-    np.maximum(source, Source.PROPAGATED.value, out=source)  # what was written beyond the canvases
     source *= masks
     return source

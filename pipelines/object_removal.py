@@ -24,7 +24,7 @@ from vidinpaint.stages.overlays import CropOverlays, FindOverlays, RestoreOverla
 from vidinpaint.stages.plan import MakePlanWithBlocks
 from vidinpaint.stages.propagate import Propagate
 from vidinpaint.stages.reference_frames import CompleteReferenceFrames
-from vidinpaint.stages.remnants import FindRemnants, FollowGround, IncludeRemnants, RemoveRemnants
+from vidinpaint.stages.remnants import FindRemnants, IncludeRemnants, PrepareRemnantSearch, RemoveRemnants
 from vidinpaint.stages.replaced_surroundings import MeetSurroundings
 from vidinpaint.stages.resting import FindMoving, PropagateAtRest
 from vidinpaint.stages.scan import Scan
@@ -81,7 +81,7 @@ graph = Graph(
     finished=LiftShadow(),
     checked=Check(),
     beginning=KeepBeginning(),
-    scene=FollowGround(),
+    remnant_search=PrepareRemnantSearch(),
     composited=Composite(),
     joined=JoinWindows(),
     with_layers=DrawLayers(),

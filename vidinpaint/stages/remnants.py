@@ -28,7 +28,7 @@ from vidinpaint.video.pixels.colour import composite_into_planes, rgb_from_plane
 LARGEST = 20_000  # blocks of an object; a larger one is searched in larger blocks
 
 
-class Scene(NamedTuple):
+class RemnantSearch(NamedTuple):
     """What the search needs of a crop, all in blocks of block x block pixels.
 
     places: see `ground_places`; kept bool (T, h, w): layers and overlays
@@ -51,7 +51,7 @@ class Patch(NamedTuple):
 
 
 @dataclass(frozen=True)
-class FollowGround(Settings):
+class PrepareRemnantSearch(Settings):
     """Prepares the search for remnants: small things that stay beside an object's masks, and differ from the ground.
 
     They are unmarked, so they go only where its shadow does, too, or where the masks were tracked.
@@ -64,7 +64,7 @@ class FollowGround(Settings):
     def __call__(
         self, mask_fit: MaskFit, shadow_search: ShadowSearch, object_mask: np.ndarray, without_objects: Sequence[Box],
         covered: np.ndarray, crop_mask: np.ndarray, flow: FlowPair, crop: Box, window: Window,
-    ) -> Scene | None:  # fmt: skip
+    ) -> RemnantSearch | None:  # fmt: skip
         has_object = shadow_search.is_on and mask_fit.outlined and crop not in without_objects
         if not (self.on and has_object and len(crop_mask) >= MIN_FRAMES):
             return None
@@ -76,7 +76,7 @@ class FollowGround(Settings):
         finer = from_blocks(block // window.block)
         places = np.linalg.inv(finer) @ GroundPlane.of(flow, crop_mask).places @ finer
         removed = Removed(centres / block, area / block**2, object_mask[0].size / block**2)
-        return Scene(crop, block, removed, places, block_any(covered, block))
+        return RemnantSearch(crop, block, removed, places, block_any(covered, block))
 
 
 @dataclass(frozen=True)
@@ -87,15 +87,16 @@ class FindRemnants:
     phase: ClassVar[Phase] = "merge"
 
     def __call__(
-        self, clip: Clip, mask: np.ndarray, scene: Sequence[Scene | None], window: Window, with_overlays: Clip
-    ) -> list[Patch]:
+        self, clip: Clip, mask: np.ndarray, remnant_search: Sequence[RemnantSearch | None], window: Window,
+        with_overlays: Clip,
+    ) -> list[Patch]:  # fmt: skip
         owned = range(len(clip))[window.owned]
         frames = [with_overlays.frame(t - owned.start) if t in owned else clip.frame(t) for t in range(len(clip))]
-        return [patch for one in scene if one for patch in _patches(one, frames, mask, owned)]
+        return [patch for one in remnant_search if one for patch in _patches(one, frames, mask, owned)]
 
 
-def _patches(scene: Scene, frames: Sequence[Clip], masks: np.ndarray, owned: range) -> list[Patch]:
-    crop, block = scene.crop, scene.block
+def _patches(search: RemnantSearch, frames: Sequence[Clip], masks: np.ndarray, owned: range) -> list[Patch]:
+    crop, block = search.crop, search.block
 
     def small(t: int) -> np.ndarray:
         mask = block_any(masks[t : t + 1, *crop.slices], block)[0]
@@ -106,9 +107,9 @@ def _patches(scene: Scene, frames: Sequence[Clip], masks: np.ndarray, owned: ran
         pixels = patched(spot, ground, lambda t, box: rgb_from_planes(frames[t], box)[0], crop, block)
         return Patch(spot.t, box, pixels, repeated(spot.region, block, box.height, box.width))
 
-    ground = EmptyGround(stacked(small, range(len(frames))), scene.places)
-    found = find_remnants(ground, owned, scene.removed)
-    return in_threads(patch, [spot for spot in found if not scene.kept[spot.t, *spot.box.slices][spot.region].any()])
+    ground = EmptyGround(stacked(small, range(len(frames))), search.places)
+    found = find_remnants(ground, owned, search.removed)
+    return in_threads(patch, [spot for spot in found if not search.kept[spot.t, *spot.box.slices][spot.region].any()])
 
 
 @dataclass(frozen=True)

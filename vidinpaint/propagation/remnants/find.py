@@ -5,7 +5,7 @@ also makes a remnant blink less. In doubt it stays: nobody has marked it.
 """
 
 from functools import cache, partial
-from itertools import chain, compress
+from itertools import chain
 from typing import NamedTuple
 
 import cv2
@@ -53,14 +53,12 @@ def find_remnants(ground: EmptyGround, frames: range, removed: Removed) -> list[
     free = [spot for spot in chain(*spots) if spot.clearance > TOUCHING + 1 and spot.doubt < FREE_DOUBT]
 
     def judged(track: Track) -> Track:
-        if _is_carried(track, ground, removed):
-            return _within(CARRIED, track, removed)
-        track = _within(STRICT, track, removed)
-        return track if track and _is_rare(track, free) else []
+        is_carried = _is_carried(track, ground, removed)
+        track = _within(CARRIED if is_carried else STRICT, track, removed)
+        return track if track and (is_carried or _is_rare(track, free)) and not _is_of_scene(track, ground) else []
 
     touching = (track for track in tracks_of(spots) if all(spot.clearance <= TOUCHING for spot in track))
-    tracks = [*filter(None, map(judged, touching))]
-    return [*chain(*compress(tracks, in_threads(lambda track: not _is_of_scene(track, ground), tracks)))]
+    return [*chain(*in_threads(judged, touching))]
 
 
 def _within(limits: Limits, track: Track, removed: Removed) -> Track:

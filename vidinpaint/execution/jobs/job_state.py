@@ -1,6 +1,6 @@
 """`JobState`: the progress of one job of the scheduler; `WorkerState`: the state of one of its workers."""
 
-from collections import Counter, deque
+from collections import Counter
 from dataclasses import dataclass, field
 from time import monotonic
 from typing import Literal
@@ -8,6 +8,7 @@ from typing import Literal
 from vidinpaint.core.errors import VidinpaintError
 from vidinpaint.core.report import Report
 from vidinpaint.execution.jobs.job import Job
+from vidinpaint.execution.jobs.pending_windows import PendingWindows
 from vidinpaint.execution.jobs.worker import Task
 
 
@@ -27,7 +28,7 @@ class JobState:
     number: int
     job: Job
     status: Literal["waiting", "planning", "inpainting", "finishing", "done", "failed"] = "waiting"
-    pending: deque[int] = field(default_factory=deque)
+    pending: PendingWindows = field(default_factory=PendingWindows)
     running: set[int] = field(default_factory=set)
     attempts: Counter[tuple[str, int]] = field(default_factory=Counter)
     report: Report | None = None
@@ -47,10 +48,16 @@ class JobState:
 
 @dataclass
 class WorkerState:
-    """kind: "cpu" or "gpu"; job: number of its last job, -1 for none; task: what it computes, since when (seconds)."""
+    """One worker.
+
+    kind         "cpu" or "gpu"
+    job, window  numbers of its last task, -1 for none
+    task         what it computes; since: when it began, in seconds
+    """
 
     kind: str
     ready: bool = False
     job: int = -1
+    window: int = -1
     task: Task | None = None
     since: float = field(default_factory=monotonic)

@@ -95,7 +95,7 @@ class Scheduler:
 
     def _submit(self, number: int, state: JobState, task: Task) -> None:
         worker = self._workers[number]
-        worker.job, worker.task, worker.since = state.number, task, monotonic()
+        worker.job, worker.window, worker.task, worker.since = state.number, task.window, task, monotonic()
         self._idle.discard(number)
         self._pool.submit(number, task)
 
@@ -127,7 +127,7 @@ class Scheduler:
             elif self._may_retry(state, task, str(answer.error), answer):
                 self._put_back(state, task, answer.out_of_memory)
         elif isinstance(answer, Planned):
-            self._queue.add_windows(state, answer.missing)
+            self._queue.add_windows(state, answer.missing, answer.beginnings)
             self._on_event("planned", clip=state.number, windows=answer.windows, missing=len(answer.missing))
             if answer.report:
                 self._succeed(state, answer.report, already_done=True)

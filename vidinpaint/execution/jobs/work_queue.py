@@ -3,7 +3,7 @@
 It is the first of these that is available:
 
     1. finishing a job whose windows are all stored, which removes its work folder; or the task of a lost worker
-    2. a window of the job that the worker computed last, because it has the clip open
+    2. a window of the job that the worker computed last, because it has the clip open; `PendingWindows` says which
     3. planning the next job
     4. a window of the job that the fewest workers compute
 
@@ -14,13 +14,14 @@ windows.
 """
 
 from collections import deque
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from itertools import islice
 
 from vidinpaint.core.errors import VidinpaintError
 from vidinpaint.core.report import Report
 from vidinpaint.execution.jobs.job import Job
 from vidinpaint.execution.jobs.job_state import JobState, WorkerState
+from vidinpaint.execution.jobs.pending_windows import PendingWindows
 from vidinpaint.execution.jobs.worker import Task
 
 MAX_ACTIVE_PER_WORKER = 2  # jobs in progress, each of which has a work folder
@@ -52,7 +53,7 @@ class WorkQueue:
                 return state, task
         own = self._active.get(worker.job)
         if own and own.pending and own.kind == worker.kind:
-            return self._take_window(own)
+            return self._take_window(own, worker.window)
         if on_cpu and self._next < len(self.states) and len(self._active) <= MAX_ACTIVE_PER_WORKER * workers:
             state = self.states[self._next]
             self._next += 1
@@ -63,16 +64,16 @@ class WorkQueue:
         fewest = min(open_jobs, key=lambda job: (len(job.running), len(job.pending), job.number), default=None)
         return self._take_window(fewest) if fewest else None
 
-    def add_windows(self, state: JobState, windows: Sequence[int]) -> None:
-        """Have these windows of a job computed."""
-        state.status, state.pending = "inpainting", deque(windows)
+    def add_windows(self, state: JobState, windows: Sequence[int], beginnings: Collection[int] = ()) -> None:
+        """Have these windows of a job computed; see `PendingWindows`."""
+        state.status, state.pending = "inpainting", PendingWindows(windows, beginnings)
         if windows:
             self._open[state.number] = state
 
     def put_back(self, state: JobState, task: Task) -> None:
         """Queue a task again, before all others of its kind."""
         if task.kind == "inpaint":
-            state.pending.appendleft(task.window)
+            state.pending.put_back(task.window)
             self._open[state.number] = state
         else:
             self._pending.append((state, task))
@@ -107,14 +108,14 @@ class WorkQueue:
         self._close(state)
 
     def _close(self, state: JobState) -> None:
-        state.pending.clear()
+        state.pending = PendingWindows()
         state.attempts.clear()
         self._active.pop(state.number, None)
         self._open.pop(state.number, None)
         self._over += 1
 
-    def _take_window(self, state: JobState) -> tuple[JobState, Task]:
-        index = state.pending.popleft()
+    def _take_window(self, state: JobState, last: int = -1) -> tuple[JobState, Task]:
+        index = state.pending.take(last)
         if not state.pending:
             del self._open[state.number]
         state.running.add(index)

@@ -36,11 +36,17 @@ class Task:
 
 @dataclass(frozen=True)
 class Planned:
-    """The clip has so many windows. missing: indices of those to compute; report: of an output that exists already."""
+    """The clip has so many windows.
+
+    missing     indices of those to compute
+    report      of an output that exists already
+    beginnings  indices of those that are not joined to the window before them
+    """
 
     windows: int
     missing: tuple[int, ...]
     report: Report | None = None
+    beginnings: frozenset[int] = frozenset()
 
 
 @dataclass(frozen=True)
@@ -121,7 +127,9 @@ class Worker:
             report = _without_details(report, task.job)
             return Planned(report.windows, (), report) if task.kind == "plan" else Finished(report)
         if task.kind == "plan":
-            return Planned(len(session.plan.windows), tuple(session.missing()))
+            plan = session.plan
+            beginnings = frozenset(window.index for window in plan.windows if not plan.next_to(window, -1))
+            return Planned(len(plan.windows), tuple(session.missing()), beginnings=beginnings)
         return Finished(None, tuple(session.missing(thorough=True)))
 
     def _session(self, job: Job) -> ClipSession:

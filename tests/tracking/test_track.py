@@ -6,6 +6,7 @@ import pytest
 
 from tests.tracking.scenes import HEIGHT, RADIUS, WIDTH, flying_ball, footage, similarity
 from vidinpaint.core.window import Box
+from vidinpaint.tracking import object_in_box
 from vidinpaint.tracking.object_in_box import ObjectInBox
 from vidinpaint.tracking.track import KeyMask, track
 
@@ -109,6 +110,22 @@ def test_the_object_in_a_box_is_found_to_its_edge() -> None:
     (x, y), side = ACROSS[3], 2 * RADIUS + 4
     found = ObjectInBox()(frames[3], Box(x - RADIUS - 2, y - RADIUS - 2, side, side))
     assert similarity(found, truth[3]) > 0.8
+
+
+def test_an_object_in_haze_is_found_to_its_edge() -> None:
+    frames, truth = flying_ball([(54, 54)])
+    under_water = np.uint8(0.1 * frames[0] + (20, 90, 200))
+    assert similarity(ObjectInBox()(under_water, Box(35, 35, 38, 38)), truth[0]) > 0.9
+
+
+def test_a_faint_speck_is_not_taken_for_the_object(monkeypatch: pytest.MonkeyPatch) -> None:
+    """What the network answers for dark footage; the rest of the object stayed."""
+    frames, truth = flying_ball([(54, 54)])
+    speck = np.zeros((38, 38), np.float32)
+    speck[8:14, 16:22] = 0.3
+    monkeypatch.setattr(ObjectInBox, "_view", lambda *_: speck)
+    monkeypatch.setattr(object_in_box, "LOOKS", 0.5)  # a drawn ball differs more from its ground than real things do
+    assert ObjectInBox()(frames[0], Box(35, 35, 38, 38))[truth[0]].mean() > 0.5
 
 
 def test_a_box_in_which_nothing_stands_out_gives_an_ellipse() -> None:

@@ -4,9 +4,13 @@ Two ways of finding it count equally, because each misses other parts:
 
 - A network that finds what stands out in a picture, U2-Net (Qin et al. 2020, U2-Net: Going Deeper with Nested
   U-Structure for Salient Object Detection), looks at the box with several margins and at two scales. What it finds
-  counts the more, the better it fills the box, because people draw boxes tightly.
+  counts the more, the better it fills the box, because people draw boxes tightly. It doubts whether a faint thing is
+  there at all; the box says that one is, so its answers are stretched.
 - A model of the object learns what is only inside the box, first from all of it, then from what it took for the object:
   GrabCut (Rother et al. 2004) with the features of `PictureFeatures` in place of colours.
+
+A part that stays spoils a removal more than some background that goes. So where little of the box is found, and the
+views of the network disagree about that, the middle of the box is taken to be the object instead.
 """
 
 import cv2
@@ -14,6 +18,7 @@ import numpy as np
 
 from vidinpaint.core.window import Box
 from vidinpaint.numerics.morphology import bounding_box
+from vidinpaint.numerics.resampling import as_square
 from vidinpaint.tracking.picture_features import GRID, PictureFeatures
 from vidinpaint.tracking.target_model import TargetModel
 from vidinpaint.tracking.view import on_grid
@@ -30,11 +35,15 @@ U2NETP = Weights(
     bundled=True,
 )
 
-SIDES = (192, 320)  # pixels to which the picture in the box is scaled, both ways
-MARGINS = (0.05, 0.15, 0.35)  # around the box, relative to its sides
+VIEWS = (0.05, 192), (0.15, 192), (0.35, 192), (0.15, 320)
+"""A margin around the box, relative to its sides, and the pixels to which that picture is scaled, both ways."""
+SURE, FAINTEST = 0.1, 0.2  # so much of the box is taken to be the object for sure, if it is at least so probable
 SHARPNESS = 4  # power of the fit to the box with which a view counts
 LEAST_FIT = 1e-3
 SMALL_PART = 0.05  # relative to the largest part: smaller ones do not count when the fit is measured
+FILLS, AGREES = 0.6, 0.22  # of the box, and similarity with the views: what reaches neither is no object
+AT_EDGE, IN_MIDDLE = 0.25, 0.75  # probability of the object in a box, if nothing else is known
+CLIPPED, LEAST_RANGE = 0.005, 32  # share of the pixels at both ends of a colour's range, and its codes at least
 MEAN, DEVIATION = np.array([[0.485, 0.456, 0.406], [0.229, 0.224, 0.225]], np.float32)  # of ImageNet
 
 SURROUNDINGS = 0.25  # around the box, relative to its sides: what the model learns not to be the object
@@ -55,23 +64,21 @@ class ObjectInBox:
     def __call__(self, picture: np.ndarray, box: Box) -> np.ndarray:
         """bool (H, W), True = object, inside the box only; of a picture uint8 (H, W, 3) RGB that holds the box.
 
-        Where nothing stands out, the ellipse that fills the box.
+        Where nothing at all is found, the ellipse that fills the box.
         """
-        outstanding = self._outstanding(picture, box)
-        inside = (outstanding + self._only_inside(picture, box, outstanding)) / 2 > 0.5
-        mask = np.zeros(picture.shape[:2], bool)
-        mask[box.slices] = inside if inside.any() else filled_ellipse(box)
+        mask, around = np.zeros(picture.shape[:2], bool), _with_margin(box, max(VIEWS)[0], picture)
+        mask[box.slices] = self._found(_in_full_contrast(picture[around.slices]), box.within(around))
         return mask
 
-    def _outstanding(self, picture: np.ndarray, box: Box) -> np.ndarray:
-        """float32 (box.height, box.width), 0 to 1: what stands out, by all views of the box."""
-        total, weights = np.zeros((box.height, box.width), np.float32), 0.0
-        for margin in MARGINS:
-            for side in SIDES:
-                found = self._view(picture, box, margin, side)
-                weight = _fit(found > 0.5) ** SHARPNESS + LEAST_FIT
-                total, weights = total + np.float32(weight) * found, weights + weight
-        return total / np.float32(weights)
+    def _found(self, picture: np.ndarray, box: Box) -> np.ndarray:
+        """bool (box.height, box.width), not empty."""
+        views = [self._view(picture, box, *view) for view in VIEWS]
+        outstanding = _outstanding(views)
+        found = outstanding + self._only_inside(picture, box, outstanding) > 1
+        if _fit(found) < FILLS and np.mean([_similarity(view > 0.5, found) for view in views]) < AGREES:
+            expected = np.maximum(outstanding, _middle(box))
+            found = expected + self._only_inside(picture, box, expected) > 1
+        return found if found.any() else filled_ellipse(box)
 
     def _view(self, picture: np.ndarray, box: Box, margin: float, side: int) -> np.ndarray:
         """float32 (box.height, box.width), 0 to 1: the object, as the network sees it with a margin around the box."""
@@ -106,6 +113,35 @@ class ObjectInBox:
 def _with_margin(box: Box, margin: float, picture: np.ndarray) -> Box:
     height, width = picture.shape[:2]
     return box.expanded(round(margin * box.width), round(margin * box.height), width, height)
+
+
+def _in_full_contrast(picture: np.ndarray) -> np.ndarray:
+    """uint8 (h, w, 3) in which each colour has its whole range: the networks have not seen haze or deep water."""
+    low, high = np.quantile(as_square(picture, GRID), (CLIPPED, 1 - CLIPPED), (0, 1))
+    return np.asarray(np.clip((picture - low) * (255 / np.maximum(high - low, LEAST_RANGE)), 0, 255), np.uint8)
+
+
+def _outstanding(views: list[np.ndarray]) -> np.ndarray:
+    """float32 (h, w), 0 to 1: what stands out, by all views of the box."""
+    stretched = [*map(_stretched, views)]
+    weights = np.array([_fit(found > 0.5) ** SHARPNESS + LEAST_FIT for found in stretched], np.float32)
+    return _stretched(np.average(stretched, 0, weights))
+
+
+def _middle(box: Box) -> np.ndarray:
+    """float32 (box.height, box.width): from `IN_MIDDLE` to `AT_EDGE`, which is that of the ellipse in the box."""
+    y, x = np.ogrid[-1 : 1 : box.height * 1j, -1 : 1 : box.width * 1j]
+    return np.asarray(np.interp(x * x + y * y, (0, 1), (IN_MIDDLE, AT_EDGE)), np.float32)
+
+
+def _similarity(one: np.ndarray, other: np.ndarray) -> float:
+    """Intersection over union of two masks; 0 for empty ones."""
+    return np.count_nonzero(one & other) / max(1, np.count_nonzero(one | other))
+
+
+def _stretched(probable: np.ndarray) -> np.ndarray:
+    """float32 (h, w), 0 to 1: probabilities times the factor that makes the highest ones certain; see `SURE`."""
+    return np.asarray(np.minimum(probable / max(float(np.quantile(probable, 1 - SURE)), FAINTEST), 1))
 
 
 def _fit(found: np.ndarray) -> float:

@@ -3,21 +3,28 @@
 import json
 from dataclasses import dataclass
 from fractions import Fraction
+from pathlib import Path
 from typing import ClassVar
 
 import numpy as np
 import pytest
 
 import vidinpaint
+from tests.video.clips import write
+from tests.video.test_file_reader import CLIPS
 from vidinpaint.core.errors import MaskError
 from vidinpaint.core.window import Box
 from vidinpaint.detection.detection import Detection, Detections
 from vidinpaint.detection.footage import Footage
+from vidinpaint.execution.detect import search
 from vidinpaint.execution.jobs.plan_file import known_values, read_values
 from vidinpaint.masks.masks import open_masks
 from vidinpaint.masks.sources.interface import DetectingSource
 from vidinpaint.masks.specs import MaskSpec
+from vidinpaint.stages import detect
 from vidinpaint.video.arrays.reader import ArrayReader
+from vidinpaint.video.files import short_clip
+from vidinpaint.video.files.decoder import Decoder
 from vidinpaint.video.footage import open_footage
 
 
@@ -91,3 +98,26 @@ def test_a_part_of_the_footage_counts_from_its_first_frame(frames: np.ndarray) -
     assert part.times == tuple(Fraction(t, 25) for t in range(4))
     np.testing.assert_array_equal(part.rgb(1, 3), frames[3:5])
     np.testing.assert_array_equal(part.grey(0, 4), whole.grey(2, 6))
+
+
+@dataclass(frozen=True)
+class Thorough(DetectingSource):
+    """Looks at the first and the last frame three times, and finds nothing."""
+
+    def detect(self, footage: Footage) -> list[Detection]:
+        for t in (0, len(footage) - 1) * 3:
+            footage.grey(t, t + 1)
+        return []
+
+
+@pytest.mark.parametrize(("free", "passes"), [(10**9, 1), (0, 1), (1000, 3)])
+def test_frames_that_fit_into_memory_are_decoded_once_for_a_search(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, free: int, passes: int
+) -> None:
+    seeks, seek = [], Decoder.from_before
+    monkeypatch.setattr(Decoder, "from_before", lambda self, pts: seeks.append(pts) or seek(self, pts))
+    monkeypatch.setattr(short_clip, "MAX_FRAMES", 0)
+    monkeypatch.setattr(detect, "free_memory", lambda: free)
+    write(tmp_path / "plain.mp4", CLIPS["plain.mp4"])
+    search(tmp_path / "plain.mp4", None, [MaskSpec(Thorough())], None, None, Fraction(25), False, False, None)
+    assert len(seeks) == passes

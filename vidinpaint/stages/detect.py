@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from typing import ClassVar
 
 from vidinpaint.core.graph import Phase
+from vidinpaint.core.machine_memory import free_memory
 from vidinpaint.core.progress import Progress
 from vidinpaint.detection.detection import Detection, Detections
 from vidinpaint.detection.footage import Footage
@@ -14,8 +15,11 @@ from vidinpaint.masks.sources.interface import DetectingSource
 from vidinpaint.masks.specs import MaskSpec
 from vidinpaint.masks.timing import frames_between
 from vidinpaint.planning.timeline import Timeline
+from vidinpaint.video.files.reader import FileReader
 from vidinpaint.video.footage import open_footage
 from vidinpaint.video.readers import Reader
+
+MAX_KEPT, FREE_SHARE = 450e6, 0.25  # bytes of frames, which are ten seconds of 720 lines; and of the free memory
 
 
 @dataclass(frozen=True)
@@ -41,8 +45,17 @@ class Detect:
                     continue
                 progress.begin(f"find {spec.kind}", None)
                 start, stop = frames_between(spec.start, spec.stop, timeline.pts, timeline.time_base, zero)
+                _keep_if_small(own_reader, timeline, start, stop)
                 found.append(_search(source, footage, start, stop))
         return Detections(tuple(found))
+
+
+def _keep_if_small(reader: Reader, timeline: Timeline, start: int, stop: int) -> None:
+    """Have the reader of a file hold these frames: the search for marks would decode them seven times."""
+    info = reader.info
+    needed = (stop - start) * info.format.frame_bytes(info.height, info.width)
+    if isinstance(reader, FileReader) and 0 < needed <= min(MAX_KEPT, FREE_SHARE * free_memory() or MAX_KEPT):
+        reader.read(timeline.pts, start, stop)
 
 
 def _search(source: DetectingSource, footage: Footage, start: int, stop: int) -> tuple[Detection, ...]:

@@ -2,6 +2,8 @@
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from functools import reduce
+from itertools import starmap
 
 import numpy as np
 
@@ -38,18 +40,17 @@ class Interval:
         return cls(start, stop, np.logical_or.reduce([part.still for part in parts]), moving, 0)
 
     def read(self, start: int, stop: int) -> np.ndarray:
-        """bool (stop - start, H, W), True = inpaint; where nothing moves, a view that takes no memory."""
+        """bool (stop - start, H, W), True = inpaint; not to be changed: it may be a view, or a source's own array."""
         shape = (stop - start, *self.still.shape)
         if not self.moving:
             return np.broadcast_to(self.still, shape)
-        masks = np.zeros(shape, bool)
-        for name, read in self.moving:
-            layer = read(start, stop)
-            check_masks(layer, shape, name)
-            masks |= layer
-        masks = grown(masks, self.grow)
-        masks |= self.still
-        return masks
+
+        def layer(name: str, read: ReadMasks) -> np.ndarray:
+            check_masks(masks := read(start, stop), shape, name)
+            return np.ascontiguousarray(masks).view()  # the caller may make it read-only
+
+        masks = grown(reduce(np.logical_or, starmap(layer, self.moving)), self.grow)
+        return masks | self.still if self.still.any() else masks
 
     def edited(self, start: int, stop: int, edit: Callable[[int, int, np.ndarray], np.ndarray]) -> "Interval":
         """The frames start:stop of it, with other masks; see `Masks.edited`."""

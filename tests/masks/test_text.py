@@ -37,6 +37,7 @@ def test_a_subtitle_is_masked_per_glyph_and_timed_to_the_frame(method: str, spee
     mask = masked([line])[20]
     assert (mask & truth).sum() >= 0.99 * truth.sum()
     assert (mask & ~truth).sum() <= 0.015 * truth.size
+    assert not (~mask[:, 1:-1] & mask[:, :-2] & mask[:, 2:]).any(), "a slit would stay as a coloured speck"
 
 
 def test_a_fading_line_is_masked_as_long_as_it_is_seen() -> None:

@@ -7,6 +7,7 @@ import pytest
 
 from tests.propagation.test_propagate import uniform_flow
 from tests.scenes import box_masks, texture
+from vidinpaint.numerics.morphology import dilate
 from vidinpaint.propagation.propagate import propagate, propagate_once
 
 H, W = 140, 200
@@ -23,6 +24,17 @@ def test_a_red_lamp_shines_through_the_mask(background: bool, frames: int) -> No
     propagate(pixels, unknown, replace(uniform_flow(frames, H, W, 0.0), background=background))
     assert not unknown.any()
     assert np.abs(pixels - truth).max() < 0.05
+
+
+@pytest.mark.parametrize(("light", "bleed"), [(0.0, 0.02), (0.1, 0.0)])
+def test_a_colour_that_has_bled_from_a_subtitle_does_not_spread_but_a_lamp_does(light: float, bleed: float) -> None:
+    truth = WALL[:2].copy()
+    truth[1, ..., 0] += light
+    truth[1, ..., 1] += light / 2
+    pixels = truth * ~MASKS[:2, ..., None]
+    pixels[1, dilate(MASKS[1], 3)] += np.float32([bleed, -bleed / 2, 0])
+    propagate_once(pixels, MASKS[:2].copy(), uniform_flow(2, H, W, 0.0), 1.0, bleeds=True)
+    assert np.abs(pixels - truth)[MASKS[:2]].mean(0).max() < (0.01 if light else 0.004)
 
 
 def test_a_stain_at_one_side_does_not_reach_the_middle() -> None:

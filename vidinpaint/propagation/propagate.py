@@ -61,19 +61,20 @@ def propagate_once(
     doubted: np.ndarray | None = None,
     luma: np.ndarray | None = None,
     must_fit: bool = False,
+    bleeds: bool = False,
 ) -> None:
     """One round of `propagate` at one threshold.
 
     strain: see `drop_strained`. Default: no trace is dropped.
     doubted bool (T, H, W): known pixels that are no sources. Default: none.
-    must_fit: see `close_seams`. Default: False.
+    must_fit, bleeds: see `close_seams`. Default: False.
     """
     parts = _parts(unknown, frames)
     hidden = unknown | doubted if doubted is not None else unknown.copy() if len(parts) > 1 else unknown
     for part in parts:
         mask_pixels = MaskPixels.of(unknown, part)
         if len(mask_pixels):
-            _propagate_part(pixels, hidden, unknown, mask_pixels, flow, threshold, strain, luma, must_fit)
+            _propagate_part(pixels, hidden, unknown, mask_pixels, flow, threshold, strain, luma, must_fit, bleeds)
 
 
 def _parts(unknown: np.ndarray, frames: slice) -> list[slice]:
@@ -94,6 +95,7 @@ def _propagate_part(
     strain: np.ndarray | None,
     luma: np.ndarray | None,
     must_fit: bool,
+    bleeds: bool,
 ) -> None:
     """As `propagate_once`, for the given mask pixels; `hidden` bool (T, H, W): pixels that are no sources."""
     index = mask_pixels.index_map(unknown.shape)
@@ -107,7 +109,7 @@ def _propagate_part(
     if strain is not None:
         drop_strained(mask_pixels, candidates, difference, weights, strain)
     fused = fuse(candidates, weights)
-    close_seams(pixels, hidden, mask_pixels, index, candidates, weights, fused, difference, flow, must_fit)
+    close_seams(pixels, hidden, mask_pixels, index, candidates, weights, fused, difference, flow, must_fit, bleeds)
     if luma is not None:
         propagate_luma(luma, hidden, mask_pixels, candidates, weights)
     mask_pixels.write(~has_any(weights), unknown)

@@ -20,6 +20,7 @@ from vidinpaint.numerics.mask_pixels import MaskPixels
 from vidinpaint.numerics.simd import any_of, filled, load, prefetch, store
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.numerics.warping import AHEAD, all_known, sample_colour
+from vidinpaint.propagation.chroma_bleed import without_bleed
 from vidinpaint.propagation.fuse import has_any, has_both
 from vidinpaint.propagation.local_light import light_change
 from vidinpaint.propagation.misfits import drop_misfits
@@ -85,6 +86,7 @@ def close_seams(
     difference: np.ndarray,
     flow: FlowPair,
     must_fit: bool,
+    bleeds: bool,
 ) -> None:
     """Solve for the mask pixels that have a colour, in place; a second time under changed light, or without misfits.
 
@@ -92,7 +94,7 @@ def close_seams(
     unknown bool (T, H, W), index int32 (T, H, W): the entry of each pixel or -1, weights float32 (N, 2), target
     float32 (N, 3), difference float32 (N,): colour difference of the two directions.
     flow: if it is the background's, bits of an object may lie around the masks, and nothing counts as a misfit.
-    must_fit: whether to `drop_misfits`, which changes the weights
+    must_fit: whether to `drop_misfits`, which changes the weights; bleeds: whether corrections are `without_bleed`
     """
     most = AGREED_BESIDE_OBJECT if flow.background else AGREED
     may_drop = must_fit and not flow.background
@@ -104,12 +106,14 @@ def close_seams(
         given = (each[own] for each in (candidates.frame, candidates.position, candidates.colour, weights))
         sources = _Sources(pixels, unknown, *given)
         screening, per_tie = _screening(weights[own], difference[own], most, reach), np.float32(PER_TIE / reach**2)
-        equations, colour = _Equations.empty(len(screening), per_tie), np.empty((len(screening), 4), np.float32)
+        equations, colour = _Equations.empty(len(screening), per_tie), np.zeros((len(screening), 4), np.float32)
         _hold(found, target[own], screening, colour, equations)
         _bridge(t, places, index[t], own.start, sources, colour, equations)
         _guide(t, places, index[t], own.start, sources, colour, equations)
         omega = _omega(screening + 4 * per_tie)
         _solve(found, colour, equations, omega, int(SWEEPS * reach), np.float32(MAX_LAST_CHANGE / reach))
+        if bleeds and len(found):
+            colour[:, :3] = target[own] + without_bleed(colour[:, :3] - target[own], found)
         correction = np.zeros_like(screening)
         _write(pixels[t], places, colour, target[own], correction)
         return correction

@@ -39,8 +39,8 @@ class Propagate:
             unknown |= doubted  # so that the background is synthesised from the background beside it
         thin = thin_parts(moving[owned], clip.height // window.block)
         if np.array_equal(thin, moving[owned]) and come_and_go(moving):  # a strict round first gained nothing here
-            strain = np.zeros(moving.shape, np.uint8)
-            propagate_once(pixels, unknown, flow, LENIENT, owned, strain, luma=at_rest.luma)
+            strain, bleeds = np.zeros(moving.shape, np.uint8), clip.format.chroma_x > 0
+            propagate_once(pixels, unknown, flow, LENIENT, owned, strain, luma=at_rest.luma, bleeds=bleeds)
         else:
             strain = propagate(pixels, unknown, flow, owned, at_rest.luma)
         if not flow.background:

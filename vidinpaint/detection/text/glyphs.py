@@ -26,6 +26,7 @@ to 0.45 where edges of the scene look like one."""
 SHADED_AS_MARK, SHADED_IF_CERTAIN = 0.7, 0.25
 """The same beyond the outline: by the network for mattes; and by either, if the box has come and gone with the line."""
 PINHOLE = 0.12  # heights of a line: strokes in a smaller hole of its mask belong to it; their colour would spread
+SLIT = 1  # pixels: gaps of twice as many have no chroma of their own, and would stay as coloured specks
 OUTLINE = 3  # pixels
 AS_MARK = 0.25  # weight of the network for mattes, which rejects what only looks like a part of the line
 SLACK = 0.15  # by which a line may exceed its box, in heights of the box
@@ -82,7 +83,8 @@ def glyphs_of(
         text = surrounded(strokes, statistics, usable, height) | (inside & usable & statistics.appeared)
         growth += height >= LARGE
     mask = dilate(text, growth, "disc")
-    mask = without_pinholes(mask | strokes & without_pinholes(mask, (PINHOLE * height) ** 2), 1)
+    mask |= strokes & without_pinholes(mask, (PINHOLE * height) ** 2)
+    mask = ~dilate(~dilate(mask, SLIT, "square"), SLIT, "square")
     return Glyphs(mask, strokes, usable & ~mask, statistics)
 
 

@@ -19,7 +19,7 @@ from vidinpaint.execution.runners.window_run import WindowRun
 POLL_INTERVAL = 0.1  # seconds between checks whether another phase has failed
 HUGE_CROPS, HUGE_FRAMES = 30_000_000, 100_000_000
 """Pixels of a window beside which the next one is not read: that takes a few per cent of the time of computing it."""
-FEW_CORES, LARGE_FRAME = 2, 1_000_000
+FEW_CORES, LARGE_FRAME = 2, 900_000
 """So few cores are kept busy by each phase alone; with frames of so many pixels, two at once only took more memory."""
 
 

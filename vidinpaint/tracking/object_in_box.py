@@ -136,7 +136,7 @@ def _middle(box: Box) -> np.ndarray:
 
 def _similarity(one: np.ndarray, other: np.ndarray) -> float:
     """Intersection over union of two masks; 0 for empty ones."""
-    return np.count_nonzero(one & other) / max(1, np.count_nonzero(one | other))
+    return int((one & other).sum()) / max(1, int((one | other).sum()))
 
 
 def _stretched(probable: np.ndarray) -> np.ndarray:

@@ -53,7 +53,6 @@ def best_attempt(
         if new.score < check.score:
             best, check = crops, new
         del crops  # large, unless it is the best
-    _free(graph, best)
     return best, dataclasses.replace(check, attempts=tuple(tried))
 
 
@@ -64,7 +63,7 @@ def _usable(retry: Graph, graph: Graph, crops: Crops) -> bool:
 
 
 def _free(graph: Graph, crops: Crops) -> None:
-    """Free the values kept for a retry: they are large, and a further retry computes them again."""
+    """Free the values kept for a retry: they are large, and the next retry computes them again."""
     for values in crops:
         for name in needed_by_retry(graph) - {CHECKED, FINISHED, *graph.reads("merge")}:
             values.pop(name, None)

@@ -12,7 +12,10 @@ from vidinpaint.execution.runners.threads import run_threads
 
 
 @pytest.mark.parametrize(("width", "height", "ahead"), [(854, 480, True), (1280, 720, False)])
-def test_only_small_frames_are_read_ahead(width: int, height: int, ahead: bool) -> None:
+def test_only_small_frames_are_read_ahead(
+    monkeypatch: pytest.MonkeyPatch, width: int, height: int, ahead: bool
+) -> None:
+    monkeypatch.setattr(threads, "machine_cores", lambda: 8)
     read, was_read, written = [Event(), Event()], [], []
 
     def compute(index: int) -> int:
@@ -30,7 +33,7 @@ def test_only_small_frames_are_read_ahead(width: int, height: int, ahead: bool) 
     assert (was_read, written) == ([ahead, True], [0, 1])
 
 
-@pytest.mark.parametrize(("cores", "lines", "in_turn"), [(2, 1080, True), (8, 1080, False), (2, 480, False)])
+@pytest.mark.parametrize(("cores", "lines", "in_turn"), [(2, 720, True), (8, 1080, False), (2, 480, False)])
 def test_large_frames_take_turns_on_few_cores(
     monkeypatch: pytest.MonkeyPatch, cores: int, lines: int, in_turn: bool
 ) -> None:

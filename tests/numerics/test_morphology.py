@@ -4,7 +4,16 @@ import cv2
 import numpy as np
 import pytest
 
-from vidinpaint.numerics.morphology import centre_of_mass, changed, dilate, distance_outside, parts_at, without_pinholes
+from vidinpaint.numerics.morphology import (
+    centre_of_mass,
+    changed,
+    closed,
+    dilate,
+    distance_outside,
+    erode,
+    parts_at,
+    without_pinholes,
+)
 
 
 @pytest.mark.parametrize("radius", [0, 1, 2, 7, 40])
@@ -33,6 +42,17 @@ def test_large_ellipses_are_those_of_opencv(radius: int, height: int) -> None:
     expected = cv2.dilate(mask.astype(np.uint8), ellipse) > 0
     assert 0 < expected.mean() < 1
     np.testing.assert_array_equal(dilate(mask, radius), expected)
+
+
+def test_erosion_takes_nothing_at_the_edge_of_the_frame() -> None:
+    mask = np.zeros((9, 9), bool)
+    mask[:5, 2:7] = True
+    assert np.argwhere(erode(mask, 2, "square")).tolist() == [[0, 4], [1, 4], [2, 4]]
+
+
+def test_only_gaps_that_the_shape_does_not_fit_into_are_closed() -> None:
+    mask = np.array([[mark == "#" for mark in ".#..#...#.."]])
+    assert "".join(".#"[int(one)] for one in closed(mask, np.ones((1, 3), np.uint8))[0]) == "#####...#.."
 
 
 def test_masks_that_stay_the_same_are_told() -> None:

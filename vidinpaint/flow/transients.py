@@ -13,7 +13,7 @@ from vidinpaint.flow.ground_places import aligned
 from vidinpaint.numerics.channels import channel_max
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.median import median_of_known
-from vidinpaint.numerics.morphology import dilate
+from vidinpaint.numerics.morphology import closed, dilate
 from vidinpaint.numerics.resampling import repeated
 from vidinpaint.numerics.threads import in_threads
 
@@ -76,8 +76,8 @@ def _differing(frame: np.ndarray, mask: np.ndarray, usual: np.ndarray) -> np.nda
     told = (spread >= 0) & ~mask
     differs = channel_max(np.maximum(low - frame, frame - high)) > LEAST + SPREADS * spread
     differs &= told & (spread < MAX_SPREAD)
-    solid = cv2.morphologyEx(cv2.morphologyEx(differs.view(np.uint8), cv2.MORPH_CLOSE, GRAIN), cv2.MORPH_OPEN, GRAIN)
+    solid = cv2.morphologyEx(closed(differs, GRAIN).view(np.uint8), cv2.MORPH_OPEN, GRAIN).view(bool)
     if not solid.any():
         return np.zeros_like(mask)
-    things = dilate(cv2.morphologyEx(solid, cv2.MORPH_CLOSE, CLOSED).view(bool), EDGE)
+    things = dilate(closed(solid, CLOSED), EDGE)
     return np.asarray(push_pull(things.astype(np.float32)[..., None], told)[..., 0] > SURROUNDED)

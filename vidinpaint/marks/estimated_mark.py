@@ -8,7 +8,7 @@ from vidinpaint.core.window import Box
 from vidinpaint.marks.estimation import Estimate, estimate
 from vidinpaint.marks.opacity_over_time import Read, follow_opacity, opacity_factors, settled, steadied
 from vidinpaint.marks.template import Template
-from vidinpaint.numerics.morphology import bounding_box, dilate
+from vidinpaint.numerics.morphology import bounding_box, erode
 
 MARGIN = 24
 """Pixels of background around the mask that help: at twice the distance its texture says little about the mark's."""
@@ -96,7 +96,7 @@ def _measured(frames: np.ndarray, found: Estimate, used: np.ndarray) -> tuple[np
 def _not_faded(factors: np.ndarray) -> np.ndarray:
     """bool (n,): the frames that show the mark as most do, if possible not beside others; all, if none does."""
     full = factors > _FADED
-    inner = ~dilate(~full[None], _BESIDE, "square")[0]
+    inner = erode(full, _BESIDE, "square")
     if inner.sum() >= _MIN_FRAMES:
         return inner
     return full if full.any() else np.ones_like(full)

@@ -10,7 +10,7 @@ from vidinpaint.marks.matte import Matte
 from vidinpaint.marks.prediction import predict
 from vidinpaint.marks.sides import both_sides
 from vidinpaint.marks.statistics import LUMA
-from vidinpaint.numerics.morphology import dilate
+from vidinpaint.numerics.morphology import dilate, erode
 
 BROAD = 14  # pixels from the edge, of the innermost ones at least
 LEAST_CORRELATION = 0.5  # between the two sides
@@ -30,7 +30,7 @@ def as_flat_layer(matte: Matte, frames: np.ndarray, blur: int) -> Matte | None:
     shape = matte.alpha > 0.4 * np.median(matte.alpha[matte.marked])
     if dilate(~shape, BROAD).all():
         return None
-    inside, outside = ~dilate(~shape, blur // 2 + 1), ~dilate(shape, blur // 2 + 1)
+    inside, outside = erode(shape, blur // 2 + 1), ~dilate(shape, blur // 2 + 1)
     grey = matte.colour @ LUMA
     other = inside & (np.abs(grey - np.median(grey[inside])) > OTHER_COLOUR)
     line = _line(frames, inside, outside, blur + 2)

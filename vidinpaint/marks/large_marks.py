@@ -7,7 +7,7 @@ from vidinpaint.marks.flat_layer import as_flat_layer
 from vidinpaint.marks.matte import POSSIBLE, Matte, find_matte, mean_matte
 from vidinpaint.marks.statistics import LUMA, statistics
 from vidinpaint.numerics.channels import channel_max
-from vidinpaint.numerics.morphology import dilate
+from vidinpaint.numerics.morphology import erode
 
 SMALLEST = 1500  # pixels of a reduced box
 LARGE = 20000  # pixels of a box from which on it is also tried reduced
@@ -47,7 +47,7 @@ def _edges_removed(matte: Matte, sharp: Matte, mean: np.ndarray) -> float:
 def _doubt(matte: Matte, factor: int) -> float:
     """The deviation of the opacity over the opacity; infinite for no mark, and for one that was reduced too far."""
     marked = matte.marked
-    if not marked.any() or (factor > 1 and (~dilate(~marked, STROKE))[marked].mean() < INSIDE):
+    if not marked.any() or (factor > 1 and erode(marked, STROKE)[marked].mean() < INSIDE):
         return np.inf
     return float(matte.alpha_deviation[matte.changed > POSSIBLE].sum() / (matte.alpha[marked].sum() + 1e-3))
 

@@ -9,7 +9,7 @@ import numpy as np
 
 from vidinpaint.masks.carrying import Motion, ReadGrey, reduced, small
 from vidinpaint.masks.masks import Masks
-from vidinpaint.numerics.morphology import centre_of_mass, dilate
+from vidinpaint.numerics.morphology import centre_of_mass, dilate, erode
 from vidinpaint.numerics.resampling import warped
 from vidinpaint.numerics.threads import in_threads
 
@@ -28,7 +28,7 @@ def hold_moving_object(masks: Masks, frames: Sequence[int], grey: ReadGrey, moti
 
 def _holds(masks: np.ndarray, pictures: list[np.ndarray], motion: Motion) -> bool:
     mask, next_mask = (reduced(one, pictures[0]) > 0.5 for one in masks)
-    inside, ring = ~dilate(~mask, INSIDE), dilate(mask, RING[1]) & ~dilate(mask, RING[0])
+    inside, ring = erode(mask, INSIDE), dilate(mask, RING[1]) & ~dilate(mask, RING[0])
     if min(map(np.count_nonzero, (inside, ring, next_mask))) < MIN_PIXELS:
         return False
     flow, shift = motion(*pictures), centre_of_mass(next_mask) - centre_of_mass(mask)

@@ -34,6 +34,19 @@ def dilate(mask: np.ndarray, radius: int, shape: Shape = "ellipse") -> np.ndarra
     return widened
 
 
+def erode(mask: np.ndarray, radius: int, shape: Shape = "ellipse") -> np.ndarray:
+    """bool (..., H, W): the pixels with only masked ones within `radius`; the frame's edge takes none. See `dilate`."""
+    return ~dilate(~mask, radius, shape)
+
+
+def closed(mask: np.ndarray, gap: np.ndarray) -> np.ndarray:
+    """bool (H, W): a mask bool (H, W) with the gaps, also to the frame's edge, into which a shape does not fit.
+
+    gap  the shape, uint8 of odd height and width, 1 = inside
+    """
+    return np.asarray(cv2.morphologyEx(mask.view(np.uint8), cv2.MORPH_CLOSE, gap) > 0)
+
+
 @lru_cache(64)
 def _half_widths(radius: int, shape: Shape) -> np.ndarray:
     """int64 (2 * radius + 1,): how far each row of the shape reaches to both sides."""

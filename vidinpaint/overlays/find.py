@@ -8,7 +8,7 @@ from collections.abc import Iterator
 import numpy as np
 
 from vidinpaint.core.window import Box
-from vidinpaint.numerics.morphology import dilate, parts_at
+from vidinpaint.numerics.morphology import dilate, erode, parts_at
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.overlays.amid_motion import amid_motion
 from vidinpaint.overlays.overlay import Overlay, covered_by
@@ -56,7 +56,7 @@ def _seen_in(
         is_one = seen.frames.start <= three.start and three.stop <= seen.frames.stop  # else they are of two subtitles
         stays = is_one and not seen.is_hidden() and not seen.is_meant_to_go()
         if stays and ((amid and seen.lasts()) or seen.comes_at_once() or seen.is_in_front()):
-            letters = ~dilate(~dilate(corners, GAP, "square"), GAP, "square")
+            letters = erode(dilate(corners, GAP, "square"), GAP, "square")
             covered = dilate(_with_panel(letters, pictures[seen.frames]) if amid else letters, MARGIN)
             if not _is_masked_for_itself(covered, masks[middle]):
                 yield Overlay.of(seen.frames.start, seen.frames.stop, covered)

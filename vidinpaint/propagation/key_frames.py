@@ -11,7 +11,7 @@ import numpy as np
 
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.flow.strain import mean_strain
-from vidinpaint.numerics.morphology import areas, dilate
+from vidinpaint.numerics.morphology import areas, erode
 
 SINGLE_ROUNDS = 3  # at most; 6 took longer, and were better in about as many cases as they were worse
 MIN_YIELD = 0.3  # of all unknown pixels; after a key frame that fills fewer, the rest lies where flow leads nowhere
@@ -47,7 +47,7 @@ def key_frames(
         yield [_best(scores)]
         if before - np.count_nonzero(unknown) < min(MIN_YIELD, FAR / len(unknown)) * before:
             break
-    if spacing and (keys := _apart(worth(~dilate(~unknown, DEEP, "square"), NOTICED * enough), spacing)):
+    if spacing and (keys := _apart(worth(erode(unknown, DEEP, "square"), NOTICED * enough), spacing)):
         yield keys
 
 

@@ -8,7 +8,7 @@ import numpy as np
 
 from vidinpaint.core.canvas import InpaintImage
 from vidinpaint.numerics.laplace import interpolate_in_place
-from vidinpaint.numerics.morphology import areas, dilate
+from vidinpaint.numerics.morphology import areas, dilate, erode
 from vidinpaint.numerics.threads import in_threads, shared_out
 
 NOTICED = 30  # pixels of a frame without a known neighbour
@@ -38,7 +38,7 @@ def fill_remainder(
 
 def _cracks(unknown: np.ndarray, doubted: np.ndarray | None) -> np.ndarray:
     """bool (H, W): the unknown pixels of a frame in which a smooth fill would be noticed."""
-    deep = ~dilate(~unknown if doubted is None else ~unknown | dilate(doubted, APART), 1, "square")
+    deep = erode(unknown if doubted is None else unknown & ~dilate(doubted, APART), 1, "square")
     return np.asarray(unknown & dilate(deep, APART // 2, "square") & (np.count_nonzero(deep) >= NOTICED))
 
 

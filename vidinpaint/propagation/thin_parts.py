@@ -7,7 +7,7 @@ from math import ceil
 
 import numpy as np
 
-from vidinpaint.numerics.morphology import changed, dilate, distance_outside, parts_at
+from vidinpaint.numerics.morphology import changed, distance_outside, erode, parts_at
 from vidinpaint.numerics.threads import stacked
 from vidinpaint.propagation.motion_choice import follows_object
 
@@ -22,7 +22,7 @@ def thin_parts(masks: np.ndarray, height: int) -> np.ndarray:
     """
 
     def thin(mask: np.ndarray) -> np.ndarray:
-        left = mask & ~parts_at(~dilate(~mask, ceil(MAX_DEPTH * height), "disc"), mask)  # quickly, what is clearly deep
+        left = mask & ~parts_at(erode(mask, ceil(MAX_DEPTH * height), "disc"), mask)  # quickly, what is clearly deep
         return np.asarray(left & ~parts_at(distance_outside(left) > MAX_DEPTH * height, left))
 
     new = changed(masks)

@@ -11,6 +11,7 @@ from vidinpaint.core.window import Box
 from vidinpaint.detection.marks.border import Border, touches_edge
 from vidinpaint.detection.marks.statistics import Gradients
 from vidinpaint.detection.marks.tremor import Tremor
+from vidinpaint.numerics.morphology import closed
 
 SIGNIFICANCE = 7.0  # standard errors; on seven clips with a moving camera fewer than 1 pixel in 10,000 reaches it
 POSSIBLE = 4.5  # standard errors, of edges that lie next to certain ones
@@ -152,7 +153,7 @@ def grouped(gradients: Gradients, certain: np.ndarray, allowed: np.ndarray) -> I
     significance = gradients.significance
     possible = (significance > POSSIBLE) & (gradients.strength > STRENGTH / 2) & allowed
     radius = reach_of(certain.shape)
-    groups = closed(_grown(closed(certain, radius), closed(possible, 2)), radius)
+    groups = bridged(_grown(bridged(certain, radius), bridged(possible, 2)), radius)
     count, labels, boxes, _ = cv2.connectedComponentsWithStats(groups.view(np.uint8))
     for index in range(1, count):
         x, y, width, height, _ = (int(n) for n in boxes[index])
@@ -224,11 +225,10 @@ def reach_of(shape: tuple[int, ...]) -> int:
     return max(4, max(shape) // GAP)
 
 
-def closed(mask: np.ndarray, radius: int) -> np.ndarray:
-    """The mask bool (h, w) with the gaps that a disc of a radius does not fit into."""
-    kernel = cv2.getStructuringElement(cv2.MORPH_ELLIPSE, (2 * radius + 1, 2 * radius + 1))
-    padded = cv2.copyMakeBorder(mask.astype(np.uint8), radius, radius, radius, radius, cv2.BORDER_CONSTANT)
-    return np.ascontiguousarray(cv2.morphologyEx(padded, cv2.MORPH_CLOSE, kernel)[radius:-radius, radius:-radius]) > 0
+def bridged(mask: np.ndarray, radius: int) -> np.ndarray:
+    """The mask bool (h, w) with the gaps between its parts that a disc of a radius does not fit into."""
+    disc = cv2.getStructuringElement(cv2.MORPH_ELLIPSE, (2 * radius + 1, 2 * radius + 1))
+    return np.ascontiguousarray(closed(np.pad(mask, radius), disc)[radius:-radius, radius:-radius])
 
 
 def _grown(seeds: np.ndarray, mask: np.ndarray) -> np.ndarray:

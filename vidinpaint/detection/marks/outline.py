@@ -4,7 +4,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.detection.marks.statistics import Gradients
-from vidinpaint.numerics.morphology import dilate
+from vidinpaint.numerics.morphology import closed, dilate
 
 SIGNIFICANCE = 3.5  # standard errors, of faint edges that touch certain ones
 DETACHED = 5.0  # standard errors, of edges that lie near certain ones, such as the next letter
@@ -45,8 +45,7 @@ def outline(gradients: Gradients, certain: np.ndarray, scene: np.ndarray) -> np.
     strong = float(np.percentile(picture[edges], 80)) if edges.any() else np.inf
     level = np.where(dilate(edges, REACH), LEVEL, LEVEL_INSIDE) * strong
     mask = (picture > level) & within | edges & (strength > STRONG * typical)
-    mask = cv2.morphologyEx(mask.astype(np.uint8), cv2.MORPH_CLOSE, np.ones((3, 3), np.uint8)) > 0
-    return dilate(mask, HALO)
+    return dilate(closed(mask, np.ones((3, 3), np.uint8)), HALO)
 
 
 def integrate(gradient: np.ndarray) -> np.ndarray:

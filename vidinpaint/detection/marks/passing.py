@@ -14,7 +14,7 @@ import numpy as np
 from vidinpaint.core.window import Box
 from vidinpaint.detection.detection import trimmed
 from vidinpaint.detection.marks.border import Border
-from vidinpaint.detection.marks.candidates import Candidate, closed, reach_of
+from vidinpaint.detection.marks.candidates import Candidate, bridged, reach_of
 from vidinpaint.detection.marks.statistics import compressed, gradient
 
 OF_SCENE = 25  # samples of which the median is the scene
@@ -63,7 +63,7 @@ def passing_candidates(passing: Passing) -> Iterator[Candidate]:
     stays = passing.told & (passing.share > STAYS) & (passing.share - passing.error > 0.75 * STAYS)
     if stays.sum() > MAX_STAYS * passing.told.sum():
         return
-    count, labels, boxes, _ = cv2.connectedComponentsWithStats(closed(stays, reach_of(stays.shape)).view(np.uint8))
+    count, labels, boxes, _ = cv2.connectedComponentsWithStats(bridged(stays, reach_of(stays.shape)).view(np.uint8))
     for index in range(1, count):
         x, y, width, height, _ = (int(n) for n in boxes[index])
         box = Box(x, y, width, height)

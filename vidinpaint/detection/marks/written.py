@@ -15,7 +15,7 @@ from vidinpaint.core.window import Box
 from vidinpaint.detection.detection import trimmed
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.marks.border import touches_edge
-from vidinpaint.detection.marks.candidates import Candidate, closed
+from vidinpaint.detection.marks.candidates import Candidate, bridged
 from vidinpaint.detection.marks.sampling import reduced
 from vidinpaint.detection.marks.statistics import gradient
 from vidinpaint.detection.text.probability_map import FindLines, Found
@@ -179,7 +179,7 @@ def _candidate(scene: np.ndarray, strokes: np.ndarray, line: Box, solid: bool) -
     wide = line.expanded(BESIDE * line.height, line.height, width, height)
     inner = Box(line.x - wide.x, line.y - wide.y, line.width, line.height)
     for strokes_or_edges in (letters, strength > FAINT * typical):
-        parts = closed(strokes_or_edges[wide.slices], 1).view(np.uint8)
+        parts = bridged(strokes_or_edges[wide.slices], 1).view(np.uint8)
         parts[inner.slices] = 0
         count, labels, boxes, _ = cv2.connectedComponentsWithStats(parts)
         for index in range(1, count):

@@ -11,7 +11,7 @@ from vidinpaint.detection.text.looks import Look
 from vidinpaint.detection.text.reach import surrounded
 from vidinpaint.detection.text.shade import Shade
 from vidinpaint.detection.text.statistics import LineStatistics, line_statistics
-from vidinpaint.numerics.morphology import dilate, parts_at, without_pinholes
+from vidinpaint.numerics.morphology import closed, dilate, parts_at, without_pinholes
 
 GROWTH, LARGE = 1, 30
 """Pixels that the edge of text spreads beyond what the averages show: anti-aliasing, chroma of half the resolution, and
@@ -26,7 +26,7 @@ to 0.45 where edges of the scene look like one."""
 SHADED_AS_MARK, SHADED_IF_CERTAIN = 0.7, 0.25
 """The same beyond the outline: by the network for mattes; and by either, if the box has come and gone with the line."""
 PINHOLE = 0.12  # heights of a line: strokes in a smaller hole of its mask belong to it; their colour would spread
-SLIT = 1  # pixels: gaps of twice as many have no chroma of their own, and would stay as coloured specks
+SLIT = np.ones((3, 3), np.uint8)  # narrower gaps have no chroma of their own, and would stay as coloured specks
 OUTLINE = 3  # pixels
 AS_MARK = 0.25  # weight of the network for mattes, which rejects what only looks like a part of the line
 SLACK = 0.15  # by which a line may exceed its box, in heights of the box
@@ -84,7 +84,7 @@ def glyphs_of(
         growth += height >= LARGE
     mask = dilate(text, growth, "disc")
     mask |= strokes & without_pinholes(mask, (PINHOLE * height) ** 2)
-    mask = ~dilate(~dilate(mask, SLIT, "square"), SLIT, "square")
+    mask = closed(mask, SLIT)
     return Glyphs(mask, strokes, usable & ~mask, statistics)
 
 

@@ -10,7 +10,7 @@ from typing import NamedTuple
 import numpy as np
 
 from vidinpaint.marks.sides import both_sides
-from vidinpaint.numerics.morphology import dilate
+from vidinpaint.numerics.morphology import dilate, erode
 
 RIM = 2  # pixels on each side of an outline that scaling and compression have mixed
 SAMPLES = 2000  # pairs of pixels that are fitted, at most
@@ -41,7 +41,7 @@ def measure_tint(frames: np.ndarray, panel: np.ndarray, covered: np.ndarray) -> 
     panel    bool (h, w), True = on it
     covered  bool (h, w), True = on it or on another one
     """
-    marked, clean = both_sides(frames, ~dilate(~panel, RIM), ~dilate(covered, RIM), RIM + 1)
+    marked, clean = both_sides(frames, erode(panel, RIM), ~dilate(covered, RIM), RIM + 1)
     near, far = _rings(frames, covered)
     if marked.shape[1] < panel.any(0).sum() or not near.size:  # fewer than the two rows along half of a side
         return None

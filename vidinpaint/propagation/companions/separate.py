@@ -14,7 +14,7 @@ import numpy as np
 
 from vidinpaint.core.window import Box
 from vidinpaint.numerics.channels import channel_max, per_channel, pixels_in, put_pixels
-from vidinpaint.numerics.morphology import dilate
+from vidinpaint.numerics.morphology import dilate, erode
 from vidinpaint.numerics.resampling import repeated
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.propagation.companions.choices import CUES, PICTURES, RESULT, SEEN, SHOWN, Draft, choices_in
@@ -66,7 +66,7 @@ def _change(pictures: list[np.ndarray], weights: np.ndarray, written: np.ndarray
     weights = cv2.resize(cv2.GaussianBlur(weights, (0, 0), SOFT), None, fx=block, fy=block)
     shares = [*cv2.split(weights[: written.shape[0], : written.shape[1]])]
     stands_out = (channel_max(cv2.absdiff(pictures[RESULT], pictures[SEEN])) > DISTINCT) & ~written
-    body = ~dilate(~stands_out, block, "square")
+    body = erode(stands_out, block, "square")
     shares[SHOWN] *= _averaged(dilate(body, EDGE * block).astype(np.float32), block)
     change = sum((one - pictures[RESULT]) * per_channel(share) for one, share in zip(pictures, shares))
     size = _averaged(channel_max(np.abs(change)) * written, block)

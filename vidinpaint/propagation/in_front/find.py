@@ -8,7 +8,7 @@ trunk may stand before a dark car.
 import cv2
 import numpy as np
 
-from vidinpaint.numerics.morphology import dilate, parts_at
+from vidinpaint.numerics.morphology import closed, dilate, parts_at
 from vidinpaint.numerics.resampling import shifted
 from vidinpaint.propagation.in_front.scene import Scene
 from vidinpaint.propagation.in_front.tracks import LAG, Track, follow, gaps_in
@@ -51,7 +51,7 @@ def _moving(own: np.ndarray, others: np.ndarray) -> np.ndarray:
     """bool (h, w): what moves with a strip, by its `_errors`; upright, since a shadow may seem to move along itself."""
     sure = cv2.morphologyEx((own < BETTER * others - ROUNDING).view(np.uint8), cv2.MORPH_OPEN, SPECKS) > 0
     whole = sure | dilate(sure, SOFT) & (own < SOFTLY_BETTER * others - ROUNDING)
-    return np.asarray(cv2.morphologyEx(whole.view(np.uint8), cv2.MORPH_CLOSE, HOLES) > 0)
+    return closed(whole, HOLES)
 
 
 def _errors(scene: Scene, track: Track, corners: np.ndarray, size: tuple[int, int], number: int) -> np.ndarray:

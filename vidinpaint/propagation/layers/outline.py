@@ -6,7 +6,7 @@ import numpy as np
 
 from vidinpaint.numerics.affine import displacements, seen_through, translation
 from vidinpaint.numerics.channels import lengths
-from vidinpaint.numerics.morphology import bounding_box, dilate, parts_at
+from vidinpaint.numerics.morphology import bounding_box, dilate, erode, parts_at
 from vidinpaint.propagation.layers.following import Track
 from vidinpaint.propagation.layers.path import Path
 from vidinpaint.propagation.layers.scene import TO_PIXELS, TO_SAMPLES, Scene
@@ -45,7 +45,7 @@ def outline_of(track: Track, path: Path, scene: Scene) -> Outline | None:
             seen += visible
     mostly = along > MOSTLY * seen
     thing = parts_at(own & mostly, along > SOMETIMES * seen)
-    outer, inner = dilate(thing, AROUND), ~dilate(~(thing & mostly), INSIDE)
+    outer, inner = dilate(thing, AROUND), erode(thing & mostly, INSIDE)
     box = bounding_box(dilate(outer, 1))
     return Outline(poses @ translation(box.x, box.y), outer[box.slices], inner[box.slices]) if box else None
 

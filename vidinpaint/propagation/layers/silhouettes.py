@@ -7,7 +7,7 @@ import numpy as np
 
 from vidinpaint.numerics.affine import seen_through
 from vidinpaint.numerics.channels import channel_max
-from vidinpaint.numerics.morphology import dilate, parts_at
+from vidinpaint.numerics.morphology import closed, dilate, erode, parts_at
 from vidinpaint.numerics.threads import stacked
 from vidinpaint.propagation.layers.outline import Outline
 from vidinpaint.propagation.layers.path import Path
@@ -45,14 +45,14 @@ def silhouettes_of(outline: Outline, path: Path, scene: Scene) -> Silhouettes:
     differing = known & (differences > DIFFERENT)
     share = (differing.sum(0) + inner) / (known.sum(0) + 1)
     usual = cv2.GaussianBlur(share, (0, 0), 1) > USUALLY
-    core, near = ~dilate(~usual, 1, "square"), dilate(usual, RIM)
+    core, near = erode(usual, 1, "square"), dilate(usual, RIM)
     rim = outer & dilate(np.pad(~outer, 1, constant_values=True), RIM)[1:-1, 1:-1]
     compared = known[:, rim].sum(1) + 1
     leaks = (differing[:, rim].sum(1) + 1) / compared
 
     def shape(differing: np.ndarray, known: np.ndarray, leak: float) -> np.ndarray:
         found = (differing & near if leak > CROWDED else differing) | (usual & ~known) | core
-        return parts_at(core, cv2.morphologyEx(found.view(np.uint8), cv2.MORPH_CLOSE, CLOSED).view(bool))
+        return parts_at(core, closed(found, CLOSED))
 
     leaking = float(np.median(leaks.repeat(compared)))
     return Silhouettes(np.stack([*map(shape, differing, known, leaks)]), visible, usual, leaking)

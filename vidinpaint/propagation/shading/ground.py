@@ -15,7 +15,7 @@ from vidinpaint.numerics.channels import channel_mean, per_channel
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.local_mean import local_mean
 from vidinpaint.numerics.median import median_of_known
-from vidinpaint.numerics.morphology import dilate
+from vidinpaint.numerics.morphology import erode
 
 FINE, COARSE = 0.8, 2.5  # pixels: sigma of the blur that removes fine detail, and all detail
 WIDE = 6.0  # the same for the light of a sample
@@ -94,6 +94,6 @@ def _codes(frame: Logs) -> np.ndarray:
 
 def _corners(frame: Logs) -> np.ndarray:
     """float32 (N, 1, 2) as (x, y), spread over the picture."""
-    clear, apart = ~dilate(~frame.known, PATCH // 2, "square"), np.sqrt(frame.known.size / CORNERS / 2)
+    clear, apart = erode(frame.known, PATCH // 2, "square"), np.sqrt(frame.known.size / CORNERS / 2)
     found = cv2.goodFeaturesToTrack(_codes(frame), CORNERS, 0.001, apart, mask=clear.view(np.uint8))
     return np.zeros((0, 1, 2), np.float32) if found is None else found

@@ -9,7 +9,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.numerics.lower_parts import HALF, lower_parts
-from vidinpaint.numerics.morphology import dilate, parts_at
+from vidinpaint.numerics.morphology import closed, dilate, parts_at
 from vidinpaint.numerics.resampling import repeated
 from vidinpaint.numerics.threads import stacked
 from vidinpaint.propagation.shadows.along_object import along_object, centres_of
@@ -49,11 +49,7 @@ def shadow_regions(probabilities: np.ndarray, masks: np.ndarray, ground_only: bo
         shadow = parts_at(likely & lasting | possible & beside, likely)
         if ground_only:
             shadow = parts_at(shadow & lower_parts(mask, HALF), shadow)
-        shadow = parts_at(shadow, possible & _closed(mask | shadow, BREAK))
-        return dilate(_closed(mask | shadow, GAP) & ~mask & dilate(shadow, len(GAP)), PENUMBRA)
+        shadow = parts_at(shadow, possible & closed(mask | shadow, BREAK))
+        return dilate(closed(mask | shadow, GAP) & ~mask & dilate(shadow, len(GAP)), PENUMBRA)
 
     return stacked(of_frame, range(len(masks)))
-
-
-def _closed(region: np.ndarray, gap: np.ndarray) -> np.ndarray:
-    return np.asarray(cv2.morphologyEx(region.view(np.uint8), cv2.MORPH_CLOSE, gap) > 0)

@@ -96,7 +96,7 @@ def _measured(frames: np.ndarray, found: Estimate, used: np.ndarray) -> tuple[np
 def _not_faded(factors: np.ndarray) -> np.ndarray:
     """bool (n,): the frames that show the mark as most do, if possible not beside others; all, if none does."""
     full = factors > _FADED
-    inner = erode(full, _BESIDE, "square")
+    inner = erode(full[None], _BESIDE, "square")[0]
     if inner.sum() >= _MIN_FRAMES:
         return inner
     return full if full.any() else np.ones_like(full)

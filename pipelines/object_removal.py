@@ -27,6 +27,7 @@ from vidinpaint.stages.reference_frames import CompleteReferenceFrames
 from vidinpaint.stages.remnants import FindRemnants, IncludeRemnants, PrepareRemnantSearch, RemoveRemnants
 from vidinpaint.stages.replaced_surroundings import MeetSurroundings
 from vidinpaint.stages.resting import FindMoving, PropagateAtRest
+from vidinpaint.stages.ringing import ClearRinging, FindTextRims, IncludeTextRims
 from vidinpaint.stages.scan import Scan
 from vidinpaint.stages.shading import MatchShading
 from vidinpaint.stages.shadows import (
@@ -84,6 +85,9 @@ graph = Graph(
     remnant_search=PrepareRemnantSearch(),
     composited=Composite(),
     joined=JoinWindows(),
+    text_rims=FindTextRims(),
+    with_rims=IncludeTextRims(),
+    cleared=ClearRinging(),
     with_layers=DrawLayers(),
     with_overlays=RestoreOverlays(),
     patches=FindRemnants(),

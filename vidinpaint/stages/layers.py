@@ -93,11 +93,11 @@ class DrawLayers:
     name: ClassVar[str] = "draw_layers"
     phase: ClassVar[Phase] = "merge"
 
-    def __call__(self, clip: Clip, mask: np.ndarray, layers: Sequence[Layer], window: Window, joined: Clip) -> Clip:
+    def __call__(self, clip: Clip, mask: np.ndarray, layers: Sequence[Layer], window: Window, cleared: Clip) -> Clip:
         for layer in layers:
             frames = [t for t in range(len(clip))[window.owned] if t in layer.frames]
-            in_threads(partial(_draw, layer, clip, mask, joined), frames)
-        return joined
+            in_threads(partial(_draw, layer, clip, mask, cleared), frames)
+        return cleared
 
 
 def _draw(layer: Layer, clip: Clip, mask: np.ndarray, result: Clip, t: int) -> None:

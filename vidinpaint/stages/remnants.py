@@ -119,8 +119,8 @@ class IncludeRemnants:
     name: ClassVar[str] = "include_remnants"
     phase: ClassVar[Phase] = "merge"
 
-    def __call__(self, mask: np.ndarray, patches: Sequence[Patch]) -> np.ndarray:
-        written = mask.copy() if patches else mask
+    def __call__(self, with_rims: np.ndarray, patches: Sequence[Patch]) -> np.ndarray:
+        written = with_rims.copy() if patches else with_rims
         for patch in patches:
             written[patch.t, *patch.box.slices] |= patch.region
         return written

@@ -10,6 +10,7 @@ from vidinpaint.stages.encode import Encode
 from vidinpaint.stages.join import JoinWindows, KeepBeginning
 from vidinpaint.stages.mask import OpenMasks, ReadMask
 from vidinpaint.stages.plan import MakePlan
+from vidinpaint.stages.ringing import ClearRinging, FindTextRims, IncludeTextRims
 from vidinpaint.stages.scan import Scan
 
 PLAN: dict[str, Stage] = {
@@ -28,7 +29,10 @@ CHECK_AND_WRITE: dict[str, Stage] = {"checked": Check(), "result": Composite(), 
 JOIN_AND_WRITE: dict[str, Stage] = {
     "beginning": KeepBeginning(),
     "composited": Composite(),
-    "result": JoinWindows(),
+    "joined": JoinWindows(),
+    "text_rims": FindTextRims(),
+    "written": IncludeTextRims(),
+    "result": ClearRinging(),
     "segment": Encode(),
 }
 """Per window, after the check, in pipelines that have flow."""

@@ -215,6 +215,16 @@ def test_the_faint_leak_of_a_white_logo_on_a_tinted_wall_is_replaced():
     assert np.abs(error.mean(0)).max() < 1.5 / 255
 
 
+def test_no_colour_is_carried_along_the_slit_between_two_lines():
+    truth = np.full((1, 64, 80, 3), (0.8, 0.55, 0.3), np.float32)
+    truth[:, :, :30] = 0.3, 0.4, 0.8
+    masks = np.zeros((1, 64, 80), bool)
+    masks[:, 10:31, 24:] = masks[:, 33:54, 24:] = True
+    clip = replace(yellow_box(margin=0)[0], planes=subsampled(np.where(masks[..., None], np.float32(1), truth)))
+    slit = rgb_from_planes(clip, Box(0, 0, 80, 64), masks)[0, 31:33, 50:]
+    assert (slit[..., 0] > slit[..., 2]).all()
+
+
 def test_chroma_around_a_mask_with_a_margin_stays_as_it_is():
     clip, mask, _ = yellow_box(margin=4)
     box = Box(0, 0, 80, 64)

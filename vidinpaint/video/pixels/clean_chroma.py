@@ -15,6 +15,7 @@ from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.simd import LANES, filled, load, store, total, where
 
 _RADIUS = 3  # chroma samples around a leaked one that are averaged
+_ROUNDS = 2  # more carried a colour all along the slit between two lines of text, over other things
 _BORDER = LANES - _RADIUS - 1  # a row of them is read as one vector
 _DISTANCE = 1.2  # chroma samples, standard deviation of the weights by distance
 _DIFFERENCE = 0.04  # of the range of codes, standard deviation of the weights by luma and by chroma
@@ -60,8 +61,8 @@ def clean_chroma(
 def _replaced(values: np.ndarray, known: np.ndarray, guide: np.ndarray, places: np.ndarray) -> np.ndarray:
     """The padded planes float32 (2, h, w) with means of known samples nearby at flat places; `known` is changed.
 
-    Samples without a known one nearby are replaced later, from samples replaced before; if nothing is known, nothing is
-    replaced.
+    Samples without a known one nearby are replaced in the next round, from samples replaced before; those that are
+    still farther away stay as they are.
     """
     result = values.copy()
     _replace(result, known, guide, places, _BY_DISTANCE, np.empty_like(_BY_DISTANCE), np.zeros(len(places), bool))
@@ -92,14 +93,11 @@ _BY_DISTANCE = _weights_by_distance()
 
 @kernel
 def _replace(values, known, guide, places, weights, unlike, done):  # type: ignore[no-untyped-def]
-    has_grown = True
-    while has_grown:
-        has_grown = False
+    for _ in range(_ROUNDS):
         for k, place in enumerate(places):
             if not done[k]:
                 y, x = divmod(place, known.shape[1])
                 done[k] = _take_mean(values, known, guide, y, x, weights, unlike)
-                has_grown |= done[k]
         for k, place in enumerate(places):
             known[divmod(place, known.shape[1])] = done[k]
 

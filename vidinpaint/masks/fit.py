@@ -9,7 +9,7 @@ class MaskFit:
     """How masks fit what they mark.
 
     follows   whether they follow something in the picture, whose shadow goes with it
-    rim       pixels by which it reaches past them, as they were drawn
+    rim       pixels by which what they mark reaches past them, as they were drawn
     missing   ranges of frames start:stop whose masks are missing, or a part of them: `missing_ranges`, `lost_ranges`
     unsteady  whether their edges jump, see `is_unsteady`
     late      frames by which they are late, negative if early, see `lateness`

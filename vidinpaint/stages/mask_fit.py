@@ -17,6 +17,7 @@ from vidinpaint.masks.contact_shadow import end_in_shadow
 from vidinpaint.masks.fit import MaskFit
 from vidinpaint.masks.groups import Origin
 from vidinpaint.masks.growing import grown
+from vidinpaint.masks.hairlines import are_hairlines
 from vidinpaint.masks.held import held_ranges
 from vidinpaint.masks.late import MOST_LATE, TimelyMasks, lateness
 from vidinpaint.masks.lost_parts import lost_ranges
@@ -24,7 +25,7 @@ from vidinpaint.masks.masks import Masks
 from vidinpaint.masks.missing import MissingMasks, ReadFrames, missing_ranges
 from vidinpaint.masks.motion_blur import MotionBlur
 from vidinpaint.masks.moving_object import hold_moving_object
-from vidinpaint.masks.outline_fit import outline_fit
+from vidinpaint.masks.outline_fit import MORE, outline_fit
 from vidinpaint.masks.unsteady import SteadyMasks, is_unsteady
 from vidinpaint.planning.timeline import Timeline
 from vidinpaint.propagation.motion_choice import follows_object
@@ -80,6 +81,8 @@ class MeasureFit(Settings):
             return fit
         outlines = replace(fit, missing=())  # masks that are made up are wider
         outline = _outline(reader, timeline, masks, _completed(reader, timeline, masks.as_drawn(), outlines))
+        if masks.are_sequence and _are_hairlines(masks):
+            return replace(fit, unsteady=False, rim=min(outline.rim, MORE))
         follows = outline.follows or fit.unsteady or bool(fit.late)
         return replace(fit, follows=follows, rim=outline.rim, generous=outline.generous, blurred=outline.blurred)
 
@@ -156,6 +159,10 @@ def _move(masks: Masks) -> bool:
     return 2 * sum(map(follows_object, runs)) > len(runs)
 
 
+def _are_hairlines(masks: Masks) -> bool:
+    return are_hairlines([masks.read(frame, frame + 1)[0] for frame in _chosen(masks, range(len(masks)))])
+
+
 def _sample(
     reader: Reader, timeline: Timeline, masks: Masks, chosen: Sequence[int]
 ) -> tuple[list[np.ndarray], list[np.ndarray]]:
@@ -189,7 +196,7 @@ class FitMasks:
 
 def _fitted(reader: Reader, timeline: Timeline, given: Masks, fit: MaskFit) -> Masks:
     masks = _completed(reader, timeline, given, fit)
-    if not fit.follows or fit.tracked or given.grown:
+    if not (fit.follows or fit.rim) or fit.tracked or given.grown:
         return masks
     if not fit.rim:
         return masks.with_note(

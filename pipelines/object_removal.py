@@ -24,10 +24,10 @@ from vidinpaint.stages.overlays import CropOverlays, FindOverlays, RestoreOverla
 from vidinpaint.stages.plan import MakePlanWithBlocks
 from vidinpaint.stages.propagate import Propagate
 from vidinpaint.stages.reference_frames import CompleteReferenceFrames
-from vidinpaint.stages.remnants import FindRemnants, IncludeRemnants, PrepareRemnantSearch, RemoveRemnants
+from vidinpaint.stages.remnants import FindRemnants, PrepareRemnantSearch, RemoveRemnants
 from vidinpaint.stages.replaced_surroundings import MeetSurroundings
 from vidinpaint.stages.resting import FindMoving, PropagateAtRest
-from vidinpaint.stages.ringing import ClearRinging, FindTextRims, IncludeTextRims
+from vidinpaint.stages.ringing import ClearRinging, FindTextRims
 from vidinpaint.stages.scan import Scan
 from vidinpaint.stages.shading import MatchShading
 from vidinpaint.stages.shadows import (
@@ -39,6 +39,7 @@ from vidinpaint.stages.shadows import (
     MatchExposureOnce,
 )
 from vidinpaint.stages.things_behind import ShowThingsBehind
+from vidinpaint.stages.written import CollectWritten
 
 graph = Graph(
     timeline=Scan(),
@@ -86,12 +87,11 @@ graph = Graph(
     composited=Composite(),
     joined=JoinWindows(),
     text_rims=FindTextRims(),
-    with_rims=IncludeTextRims(),
     cleared=ClearRinging(),
     with_layers=DrawLayers(),
     with_overlays=RestoreOverlays(),
     patches=FindRemnants(),
-    written=IncludeRemnants(),
+    written=CollectWritten(),
     result=RemoveRemnants(),
     segment=Encode(),
 )

@@ -17,7 +17,8 @@ from vidinpaint.marks.ringing import OUTSIDE
 from vidinpaint.masks.sources.interface import DetectingSource
 from vidinpaint.masks.specs import MaskSpec
 from vidinpaint.numerics.morphology import dilate
-from vidinpaint.stages.ringing import ClearRinging, FindTextRims, IncludeTextRims
+from vidinpaint.stages.ringing import ClearRinging, FindTextRims
+from vidinpaint.stages.written import CollectWritten
 
 BOX, GROUND = Box(21, 27, 40, 5), 120
 LINE = Detection("text", 2, 5, BOX, np.ones((BOX.height, BOX.width), bool), 1.0)
@@ -67,7 +68,7 @@ def test_all_colour_planes_are_cleared_as_they_are_stored(turn: Turn, chroma: tu
     reader = SimpleNamespace(info=SimpleNamespace(turn=turn, shown_size=MASKS.shape[:0:-1]))
 
     rims = FindTextRims()(reader, Detections(((LINE,),)), masks, window)
-    result, written = ClearRinging()(masks, rims, window, clip), IncludeTextRims()(masks, rims)
+    result, written = ClearRinging()(masks, rims, window, clip), CollectWritten()(masks, rims)
 
     np.testing.assert_array_equal(written, dilate(masks, OUTSIDE))
     for old, new, changed in zip(before, result.planes, (written[1:], written[1:][samples], written[1:][samples])):

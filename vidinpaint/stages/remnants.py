@@ -113,20 +113,6 @@ def _patches(search: RemnantSearch, frames: Sequence[Clip], masks: np.ndarray, o
 
 
 @dataclass(frozen=True)
-class IncludeRemnants:
-    """The mask of a window with the regions of the patches: bool (T, H, W), True = changed."""
-
-    name: ClassVar[str] = "include_remnants"
-    phase: ClassVar[Phase] = "merge"
-
-    def __call__(self, with_rims: np.ndarray, patches: Sequence[Patch]) -> np.ndarray:
-        written = with_rims.copy() if patches else with_rims
-        for patch in patches:
-            written[patch.t, *patch.box.slices] |= patch.region
-        return written
-
-
-@dataclass(frozen=True)
 class RemoveRemnants:
     """Writes the patches. It changes the planes that `Composite` has made."""
 

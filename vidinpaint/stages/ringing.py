@@ -52,20 +52,6 @@ def _around(text: np.ndarray, crop: Box) -> Box | None:
 
 
 @dataclass(frozen=True)
-class IncludeTextRims:
-    """The mask of a window with the rims: bool (T, H, W), True = changed."""
-
-    name: ClassVar[str] = "include_text_rims"
-    phase: ClassVar[Phase] = "merge"
-
-    def __call__(self, mask: np.ndarray, text_rims: Sequence[TextRim]) -> np.ndarray:
-        written = mask.copy() if text_rims else mask
-        for t, box, region in text_rims:
-            written[t, *box.slices] |= region
-        return written
-
-
-@dataclass(frozen=True)
 class ClearRinging:
     """Clears the rims, in luma and chroma apart, as a codec treats them. It changes the planes of `Composite`."""
 

@@ -10,8 +10,9 @@ from vidinpaint.stages.encode import Encode
 from vidinpaint.stages.join import JoinWindows, KeepBeginning
 from vidinpaint.stages.mask import OpenMasks, ReadMask
 from vidinpaint.stages.plan import MakePlan
-from vidinpaint.stages.ringing import ClearRinging, FindTextRims, IncludeTextRims
+from vidinpaint.stages.ringing import ClearRinging, FindTextRims
 from vidinpaint.stages.scan import Scan
+from vidinpaint.stages.written import CollectWritten
 
 PLAN: dict[str, Stage] = {
     "timeline": Scan(),
@@ -31,7 +32,7 @@ JOIN_AND_WRITE: dict[str, Stage] = {
     "composited": Composite(),
     "joined": JoinWindows(),
     "text_rims": FindTextRims(),
-    "written": IncludeTextRims(),
+    "written": CollectWritten(),
     "result": ClearRinging(),
     "segment": Encode(),
 }

@@ -70,12 +70,12 @@ def vignetted(frames: np.ndarray) -> np.ndarray:
 
 def compressed(frames: np.ndarray) -> np.ndarray:
     with tempfile.TemporaryDirectory() as folder:
-        path = Path(folder) / "clip.mp4"
+        path, (height, width) = Path(folder) / "clip.mp4", frames.shape[1:3]
         with av.open(str(path), "w") as container:
-            stream = container.add_stream("libx264", 24, {"crf": "26"}, width=WIDTH, height=HEIGHT)
+            stream = container.add_stream("libx264", 24, {"crf": "26"}, width=width, height=height)
             for frame in (*(av.VideoFrame.from_ndarray(one, "rgb24") for one in frames), None):
                 container.mux(stream.encode(frame))
-        return load_clip(path, len(frames))
+        return load_clip(path, len(frames), width, height)
 
 
 def captioned(frames: np.ndarray) -> np.ndarray:

@@ -132,6 +132,13 @@ class Border:
         weights = leads_away & counted[self._region][places][1]
         return np.asarray((np.array([(steps * direction).sum(-1), lengths]) * weights).sum(-1))
 
+    def steps_outwards(self, count: int) -> np.ndarray:
+        """float64 (2, count): from the border outwards, sums of the change of brightness over 2 pixels, and how many."""
+        places = self._outwards(range(count + 2))
+        grey = cv2.cvtColor(self.frame, cv2.COLOR_RGB2GRAY)[places]
+        leads_away = self.distance[places][2:] > np.arange(count)[:, None] + 2  # and not to another part of the mask
+        return np.array([((grey[2:] - grey[:-2]) * leads_away).sum(1), leads_away.sum(1)], np.float64)
+
     def _outwards(self, distances: Sequence[int]) -> tuple[np.ndarray, np.ndarray]:
         """Rows and columns (D, N) at some distances from the pixels beside the border, at right angles to it."""
         height, width = self.distance.shape

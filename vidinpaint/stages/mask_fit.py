@@ -17,7 +17,6 @@ from vidinpaint.masks.contact_shadow import end_in_shadow
 from vidinpaint.masks.fit import MaskFit
 from vidinpaint.masks.groups import Origin
 from vidinpaint.masks.growing import grown
-from vidinpaint.masks.hairlines import are_hairlines
 from vidinpaint.masks.held import held_ranges
 from vidinpaint.masks.late import MOST_LATE, TimelyMasks, lateness
 from vidinpaint.masks.lost_parts import lost_ranges
@@ -25,7 +24,8 @@ from vidinpaint.masks.masks import Masks
 from vidinpaint.masks.missing import MissingMasks, ReadFrames, missing_ranges
 from vidinpaint.masks.motion_blur import MotionBlur
 from vidinpaint.masks.moving_object import hold_moving_object
-from vidinpaint.masks.outline_fit import MORE, outline_fit
+from vidinpaint.masks.outline_fit import outline_fit
+from vidinpaint.masks.thin_lines import are_thin_lines, line_rim
 from vidinpaint.masks.unsteady import SteadyMasks, is_unsteady
 from vidinpaint.planning.timeline import Timeline
 from vidinpaint.propagation.motion_choice import follows_object
@@ -79,10 +79,11 @@ class MeasureFit(Settings):
             fit = _faults(masks, timeline, ClipFrames(reader, timeline.pts).grey)
         if not self.on or (masks.grown and not _move(masks)):
             return fit
+        if _are_thin_lines(masks):
+            sample = _sample(reader, timeline, masks.as_drawn(), _chosen(masks, range(len(masks))))
+            return replace(fit, unsteady=False, rim=line_rim(*sample, _move(masks)))
         outlines = replace(fit, missing=())  # masks that are made up are wider
         outline = _outline(reader, timeline, masks, _completed(reader, timeline, masks.as_drawn(), outlines))
-        if masks.are_sequence and _are_hairlines(masks):
-            return replace(fit, unsteady=False, rim=min(outline.rim, MORE))
         follows = outline.follows or fit.unsteady or bool(fit.late)
         return replace(fit, follows=follows, rim=outline.rim, generous=outline.generous, blurred=outline.blurred)
 
@@ -159,8 +160,8 @@ def _move(masks: Masks) -> bool:
     return 2 * sum(map(follows_object, runs)) > len(runs)
 
 
-def _are_hairlines(masks: Masks) -> bool:
-    return are_hairlines([masks.read(frame, frame + 1)[0] for frame in _chosen(masks, range(len(masks)))])
+def _are_thin_lines(masks: Masks) -> bool:
+    return are_thin_lines([masks.read(frame, frame + 1)[0] for frame in _chosen(masks, range(len(masks)))])
 
 
 def _sample(

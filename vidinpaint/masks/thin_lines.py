@@ -1,0 +1,61 @@
+"""Masks of thin lines: scratches, wires, a grid, lines of text. They are no objects, and get a rim of their own.
+
+An object that moves gets a wide rim and loses its shadow. Around a scratch that trembles, such a rim hid the very
+pixels that the next frame shows; around letters it closed every gap. But a line has much border for its area, so that
+a fringe which is left shows all the more, and it can be measured well: it is brighter or darker all along the line.
+"""
+
+from collections.abc import Sequence
+
+import cv2
+import numpy as np
+
+from vidinpaint.masks.border import Frames, summed
+from vidinpaint.masks.outline_fit import outline_fit
+from vidinpaint.numerics.morphology import dilate, distance_outside
+
+MAX_WIDTH = 0.05  # of the frame's shorter side, with the margin of the mask
+MIN_LENGTH = 30  # widths; people with a racket or a kite, or side by side, had up to 21
+MOST = 0.5  # of the masked pixels; the others may be dust
+
+MAX_FRINGE, FAR = 5, 6  # pixels: the widest fringe, and from where on steps are those of the scene
+MIN_STEP = 5 / 255  # of brightness, beyond the steps of the scene
+RINGING, RINGING_MOVING = 2, 3
+"""Pixels beyond the fringe that compression has spoilt; it spoils more around what moves in another way than the scene.
+One fewer gains decibels, but leaves a speckled band where text was."""
+
+
+def are_thin_lines(masks: Sequence[np.ndarray]) -> bool:
+    """Whether most of some masks bool (H, W), True = inpaint, lies in lines that are long and narrow."""
+    return sum(map(_in_lines, masks)) > MOST * sum(map(np.count_nonzero, masks))
+
+
+def _in_lines(mask: np.ndarray) -> int:
+    """So many pixels of a mask; parts that are up to two widths apart are one line, as letters are."""
+    if not mask.any():
+        return 0
+    widest = MAX_WIDTH * min(mask.shape)
+    across = 4 * (distance_outside(mask)[mask] - 0.5)  # the mean depth is a quarter of the width
+    joined = dilate(mask, round(min(float(across.mean()), widest)))
+    parts = cv2.connectedComponents(joined.astype(np.uint8))[1][mask] - 1
+    areas = np.bincount(parts)
+    widths = np.bincount(parts, across) / areas
+    return int(areas[(widths <= widest) & (areas >= MIN_LENGTH * widths**2)].sum())
+
+
+def line_rim(frames: Frames, masks: Frames, moving: bool) -> int:
+    """Pixels around masks of thin lines that have to go with them; the arguments are those of `outline_fit`.
+
+    Masks that leave no fringe may still look like an outline, since the ringing beside them follows their border.
+    """
+    if fringe := line_fringe(frames, masks):
+        return fringe + (RINGING_MOVING if moving else RINGING)
+    return min(outline_fit(frames, masks, moving).rim, RINGING)
+
+
+def line_fringe(frames: Frames, masks: Frames) -> int:
+    """Pixels around the masks, 0 to `MAX_FRINGE`, that show the soft edge, outline or shadow of the lines."""
+    measured = summed(lambda border: (border.steps_outwards(FAR + 2),), frames, masks, 1)
+    total, count = measured[0] if measured else np.zeros((2, FAR + 2))
+    steps = np.abs(total) / np.maximum(count, 1)
+    return int(np.max(np.flatnonzero(steps[:MAX_FRINGE] > MIN_STEP + steps[FAR:].mean()) + 1, initial=0))

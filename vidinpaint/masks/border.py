@@ -133,7 +133,7 @@ class Border:
         return np.asarray((np.array([(steps * direction).sum(-1), lengths]) * weights).sum(-1))
 
     def steps_outwards(self, count: int) -> np.ndarray:
-        """float64 (2, count): from the border outwards, sums of the change of brightness over 2 pixels, and how many."""
+        """float64 (2, count): from the border outwards, sums of changes of brightness over 2 pixels, and how many."""
         places = self._outwards(range(count + 2))
         grey = cv2.cvtColor(self.frame, cv2.COLOR_RGB2GRAY)[places]
         leads_away = self.distance[places][2:] > np.arange(count)[:, None] + 2  # and not to another part of the mask

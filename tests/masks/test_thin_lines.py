@@ -6,7 +6,7 @@ import pytest
 
 import vidinpaint
 from tests.scenes import pan
-from vidinpaint.masks.thin_lines import are_thin_lines, line_fringe
+from vidinpaint.masks.thin_lines import are_thin_lines, line_fringe, line_rim
 from vidinpaint.numerics.morphology import dilate, distance_outside
 
 
@@ -52,6 +52,14 @@ def test_the_fringe_of_letters_is_their_outline(outline: int) -> None:
     frames[:, distance_outside(~mask) <= outline] = 0
     frames[:, mask] = 1
     assert line_fringe(list(frames), [mask] * 4) == outline
+
+
+@pytest.mark.parametrize(("compressed", "margin", "rim"), [(True, 0, 2), (True, 3, 0), (False, 0, 0)])
+def test_ringing_goes_with_letters_unless_their_masks_have_a_margin(compressed: bool, margin: int, rim: int) -> None:
+    frame = np.where(letters(), 255, np.random.default_rng(0).normal(90, 2, (180, 320))).astype(np.uint8)
+    if compressed:
+        frame = cv2.imdecode(cv2.imencode(".jpg", frame, [cv2.IMWRITE_JPEG_QUALITY, 90])[1], cv2.IMREAD_GRAYSCALE)
+    assert line_rim([np.dstack([frame] * 3) / np.float32(255)], [dilate(letters(), margin)], moving=False) == rim
 
 
 def test_text_that_flies_loses_its_outline_and_no_more() -> None:

@@ -139,6 +139,12 @@ class Border:
         leads_away = self.distance[places][2:] > np.arange(count)[:, None] + 2  # and not to another part of the mask
         return np.array([((grey[2:] - grey[:-2]) * leads_away).sum(1), leads_away.sum(1)], np.float64)
 
+    def roughness(self, rings: Sequence[tuple[float, float]]) -> np.ndarray:
+        """float64 (R, 4): between pairs of distances, sums of the absolute Laplacians of Y, Cr and Cb, and how many."""
+        rough = np.abs(cv2.Laplacian(cv2.cvtColor(self.frame, cv2.COLOR_RGB2YCrCb), cv2.CV_32F))
+        within = (rough[(near < self.distance) & (self.distance < far)] for near, far in rings)
+        return np.array([[*ring.sum(0, np.float64), len(ring)] for ring in within])
+
     def _outwards(self, distances: Sequence[int]) -> tuple[np.ndarray, np.ndarray]:
         """Rows and columns (D, N) at some distances from the pixels beside the border, at right angles to it."""
         height, width = self.distance.shape

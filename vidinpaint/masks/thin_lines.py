@@ -2,7 +2,7 @@
 
 An object that moves gets a wide rim and loses its shadow. Around a scratch that trembles, such a rim hid the very
 pixels that the next frame shows; around letters it closed every gap. But a line has much border for its area, so that
-a fringe which is left shows all the more, and it can be measured well: it is brighter or darker all along the line.
+a fringe which is left shows all the more, and it can be measured well: it is brighter, darker or rougher all along it.
 """
 
 from collections.abc import Sequence
@@ -11,8 +11,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.masks.border import Frames, summed
-from vidinpaint.masks.outline_fit import outline_fit
-from vidinpaint.numerics.morphology import dilate, distance_outside
+from vidinpaint.numerics.morphology import bounding_box, dilate, distance_outside
 
 MAX_WIDTH = 0.05  # of the frame's shorter side, with the margin of the mask
 MIN_LENGTH = 30  # widths; people with a racket or a kite, or side by side, had up to 21
@@ -20,6 +19,11 @@ MOST = 0.5  # of the masked pixels; the others may be dust
 
 MAX_FRINGE, FAR = 5, 6  # pixels: the widest fringe, and from where on steps are those of the scene
 MIN_STEP = 5 / 255  # of brightness, beyond the steps of the scene
+RINGS = (-1.5, 0), (1.5, 3), (6, 10)  # pixels from the border of the masks: inside, beside it, and farther out
+SMOOTH = 0.8 / 255  # a Laplacian that nobody sees
+MIN_EDGE, MIN_RINGING = 2.5, 1.45
+"""Times as rough as the next ring. Of 312 compressed cases, both were reached by 241 with exact masks, by 14 with a
+margin of 2 pixels, and by none with one of 3, or without lines under the masks."""
 RINGING, RINGING_MOVING = 2, 3
 """Pixels beyond the fringe that compression has spoilt; it spoils more around what moves in another way than the scene.
 One fewer gains decibels, but leaves a speckled band where text was."""
@@ -32,9 +36,10 @@ def are_thin_lines(masks: Sequence[np.ndarray]) -> bool:
 
 def _in_lines(mask: np.ndarray) -> int:
     """So many pixels of a mask; parts that are up to two widths apart are one line, as letters are."""
-    if not mask.any():
+    box, widest = bounding_box(mask), MAX_WIDTH * min(mask.shape)
+    if not box:
         return 0
-    widest = MAX_WIDTH * min(mask.shape)
+    mask = np.ascontiguousarray(mask[box.expanded(1, 1, *mask.shape[::-1]).slices])
     across = 4 * (distance_outside(mask)[mask] - 0.5)  # the mean depth is a quarter of the width
     joined = dilate(mask, round(min(float(across.mean()), widest)))
     parts = cv2.connectedComponents(joined.astype(np.uint8))[1][mask] - 1
@@ -44,13 +49,11 @@ def _in_lines(mask: np.ndarray) -> int:
 
 
 def line_rim(frames: Frames, masks: Frames, moving: bool) -> int:
-    """Pixels around masks of thin lines that have to go with them; the arguments are those of `outline_fit`.
-
-    Masks that leave no fringe may still look like an outline, since the ringing beside them follows their border.
-    """
-    if fringe := line_fringe(frames, masks):
+    """Pixels around masks of thin lines that have to go with them; the arguments are those of `outline_fit`."""
+    fringe = line_fringe(frames, masks)
+    if fringe or _end_in_ringing(frames, masks):
         return fringe + (RINGING_MOVING if moving else RINGING)
-    return min(outline_fit(frames, masks, moving).rim, RINGING)
+    return 0
 
 
 def line_fringe(frames: Frames, masks: Frames) -> int:
@@ -59,3 +62,15 @@ def line_fringe(frames: Frames, masks: Frames) -> int:
     total, count = measured[0] if measured else np.zeros((2, FAR + 2))
     steps = np.abs(total) / np.maximum(count, 1)
     return int(np.max(np.flatnonzero(steps[:MAX_FRINGE] > MIN_STEP + steps[FAR:].mean()) + 1, initial=0))
+
+
+def _end_in_ringing(frames: Frames, masks: Frames) -> bool:
+    """Whether the lines reach the border of the masks, and the picture is rougher beside it than farther out.
+
+    Whoever has left a margin has said what should go; but on wholly plain ground, strong ringing counts as the lines.
+    """
+    measured = summed(lambda border: (border.roughness(RINGS),), frames, masks, 1)
+    if not measured or not measured[0][:, 3].all():
+        return False
+    inside, beside, farther = measured[0][:, :3] / measured[0][:, 3:] + SMOOTH
+    return bool(inside[0] > MIN_EDGE * beside[0] and (beside > MIN_RINGING * farther).any())

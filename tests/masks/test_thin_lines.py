@@ -6,7 +6,8 @@ import pytest
 
 import vidinpaint
 from tests.scenes import pan
-from vidinpaint.masks.thin_lines import are_thin_lines, line_fringe, line_rim
+from vidinpaint.masks.line_rim import line_fringe, line_rim
+from vidinpaint.masks.thin_lines import are_thin_lines
 from vidinpaint.numerics.morphology import dilate, distance_outside
 
 

@@ -19,13 +19,14 @@ from vidinpaint.masks.groups import Origin
 from vidinpaint.masks.growing import grown
 from vidinpaint.masks.held import held_ranges
 from vidinpaint.masks.late import MOST_LATE, TimelyMasks, lateness
+from vidinpaint.masks.line_rim import line_rim
 from vidinpaint.masks.lost_parts import lost_ranges
 from vidinpaint.masks.masks import Masks
 from vidinpaint.masks.missing import MissingMasks, ReadFrames, missing_ranges
 from vidinpaint.masks.motion_blur import MotionBlur
 from vidinpaint.masks.moving_object import hold_moving_object
 from vidinpaint.masks.outline_fit import outline_fit
-from vidinpaint.masks.thin_lines import are_thin_lines, line_rim
+from vidinpaint.masks.thin_lines import are_thin_lines
 from vidinpaint.masks.unsteady import SteadyMasks, is_unsteady
 from vidinpaint.planning.timeline import Timeline
 from vidinpaint.propagation.motion_choice import follows_object

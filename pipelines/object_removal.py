@@ -14,6 +14,7 @@ from vidinpaint.stages.finish import Finish
 from vidinpaint.stages.flicker import ReduceFlicker
 from vidinpaint.stages.flow import EstimateFlowInLayers
 from vidinpaint.stages.inpaint import Inpaint
+from vidinpaint.stages.interlacing import ChooseFields, Deinterlace, Interlace
 from vidinpaint.stages.join import JoinWindows, KeepBeginning
 from vidinpaint.stages.layers import CropLayers, DrawLayers, FindLayers
 from vidinpaint.stages.mask import OpenMasks, ReadMask
@@ -43,6 +44,7 @@ from vidinpaint.stages.written import CollectWritten
 
 graph = Graph(
     timeline=Scan(),
+    field_delays=ChooseFields(),
     detections=Detect(),
     given_masks=OpenMasks(),
     mask_fit=MeasureFit(),
@@ -53,8 +55,9 @@ graph = Graph(
     open_ends=FindOpenEnds(),
     plan=MakePlanWithBlocks(),
     reference_frames=CompleteReferenceFrames(),
-    clip=Decode(),
+    decoded=Decode(),
     object_mask=ReadMask(),
+    clip=Deinterlace(),
     without_objects=FindCropsWithoutObjects(),
     shadows=FindShadows(),
     mask=IncludeShadows(),
@@ -92,6 +95,7 @@ graph = Graph(
     with_overlays=RestoreOverlays(),
     patches=FindRemnants(),
     written=CollectWritten(),
-    result=RemoveRemnants(),
+    pictures=RemoveRemnants(),
+    result=Interlace(),
     segment=Encode(),
 )

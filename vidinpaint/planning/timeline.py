@@ -19,6 +19,8 @@ class Timeline:
     shots   half-open frame ranges, in order; frames that nobody looked at are in none
     motion  float32 (T,): shift of each frame from the previous one, relative to the height; 0 where it is unknown
     picture  the part of the frames between black or plain bars. Default: None, there are none
+    field_delays  float32 (T,): time from the even rows of each frame to its odd ones, in frames; see `FieldDelays`.
+            Default: None, no frame is interlaced
     """
 
     pts: np.ndarray
@@ -26,6 +28,7 @@ class Timeline:
     shots: tuple[tuple[int, int], ...]
     motion: np.ndarray
     picture: Box | None = None
+    field_delays: np.ndarray | None = None
 
     def __len__(self) -> int:
         return len(self.pts)
@@ -61,9 +64,10 @@ def joined(
     timelines: Sequence[Timeline], parts: Sequence[tuple[int, int]], pts: np.ndarray, time_base: Fraction
 ) -> Timeline:
     """The timeline of a clip of which only some parts, half-open frame ranges, were looked at; pts: of all frames."""
-    motion = np.zeros(len(pts), np.float32)
+    motion, delays = np.zeros((2, len(pts)), np.float32)
     shots = []
     for timeline, (start, stop) in zip(timelines, parts):
         motion[start:stop] = timeline.motion
+        delays[start:stop] = 0 if timeline.field_delays is None else timeline.field_delays
         shots += [(start + first, start + last) for first, last in timeline.shots]
-    return Timeline(pts, time_base, tuple(shots), motion)
+    return Timeline(pts, time_base, tuple(shots), motion, field_delays=delays if delays.any() else None)

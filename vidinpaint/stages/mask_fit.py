@@ -30,6 +30,7 @@ from vidinpaint.masks.thin_lines import are_thin_lines
 from vidinpaint.masks.unsteady import SteadyMasks, is_unsteady
 from vidinpaint.planning.timeline import Timeline
 from vidinpaint.propagation.motion_choice import follows_object
+from vidinpaint.video.interlacing.reader import deinterlacing
 from vidinpaint.video.mask_video import ClipFrames
 from vidinpaint.video.pixels.colour import rgb_from_planes
 from vidinpaint.video.readers import Reader
@@ -57,7 +58,10 @@ class MeasureFit(Settings):
     name: ClassVar[str] = "mask_fit"
     phase: ClassVar[Phase] = "plan"
 
-    def __call__(self, reader: Reader, given_masks: Masks, timeline: Timeline) -> MaskFit:
+    def __call__(
+        self, reader: Reader, given_masks: Masks, timeline: Timeline, field_delays: np.ndarray | None = None
+    ) -> MaskFit:
+        reader = deinterlacing(reader, field_delays, given_masks.read)  # combs look like an outline beside any mask
         return MaskFit.of([self._of_group(reader, timeline, *group) for group in given_masks.groups])
 
     def _of_group(self, reader: Reader, timeline: Timeline, origin: Origin, masks: Masks) -> MaskFit:

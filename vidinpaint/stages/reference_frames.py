@@ -34,6 +34,7 @@ from vidinpaint.stages.uses_inpainters import (
     inpainter_classes,
 )
 from vidinpaint.stages.wider_view import frames_in_view, pieces
+from vidinpaint.video.interlacing.reader import deinterlacing
 from vidinpaint.video.pixels.colour import rgb_from_planes
 from vidinpaint.video.readers import Reader
 
@@ -82,9 +83,11 @@ class CompleteReferenceFrames(UsesInpainters):
         plan: Plan,
         shot: int,
         shadow_search: ShadowSearch | None = None,
+        field_delays: np.ndarray | None = None,
     ) -> ReferenceSet:
         """With a search, shadows are hidden, too: a window that takes the ground under one would get it back."""
         start, stop = plan.shots[shot]
+        reader = deinterlacing(reader, field_delays, masks.read)
 
         def read(steps: Steps) -> Sequence[ShotFrame]:
             selected = _selected(masks, range(start, stop), min(self.count, _max_frames(reader)))

@@ -15,6 +15,7 @@ from vidinpaint.masks.specs import MaskSpec
 from vidinpaint.masks.timing import frames_between
 from vidinpaint.numerics.threads import made_ahead
 from vidinpaint.planning.black_bars import BlackBars
+from vidinpaint.planning.field_delays import FieldDelays
 from vidinpaint.planning.inset_picture import InsetPicture
 from vidinpaint.planning.timeline import Timeline, joined, make_timeline
 from vidinpaint.video.files.reader import FileReader
@@ -44,14 +45,19 @@ class Scan:
         bars, inset = BlackBars(), InsetPicture()
 
         def timeline(frames: Iterator[ScannedFrame]) -> Timeline:
+            fields = FieldDelays()
+
             def watched() -> Iterator[tuple[int, np.ndarray]]:
                 for scanned in made_ahead(frames, _AHEAD):
                     progress.advance(1)
                     bars.watch(scanned.pts, scanned.grey)
                     inset.watch(scanned.pts, scanned.grey)
+                    fields.watch(scanned.columns)
                     yield scanned.pts, scanned.grey
 
-            return make_timeline(watched(), reader.info.time_base)
+            made = make_timeline(watched(), reader.info.time_base)
+            delays = fields.of(made.shots)
+            return replace(made, field_delays=delays) if delays.any() else made
 
         def with_picture(timeline: Timeline) -> Timeline:
             def luma(pts: int) -> np.ndarray:

@@ -30,6 +30,7 @@ from vidinpaint.stages.found_shadows import Shadows
 from vidinpaint.stages.recent_shadows import RecentShadows
 from vidinpaint.stages.shadow_search import ShadowSearch
 from vidinpaint.stages.wider_view import frames_in_view, pieces, wider_view
+from vidinpaint.video.interlacing.reader import deinterlacing
 from vidinpaint.video.pixels.blocks import rgb_in_blocks
 from vidinpaint.video.pixels.colour import luma_from_planes, luma_of
 from vidinpaint.video.readers import Reader
@@ -114,11 +115,12 @@ class FindShadows:
         window: Window,
         clip: Clip,
         object_mask: np.ndarray,
+        field_delays: np.ndarray | None = None,
     ) -> Shadows:
         if not shadow_search.is_on or len(clip) < 2 or not shadow_search.objects_in(clip.first, object_mask).any():
             return Shadows(object_mask, object_mask)
         frames = frames_in_view(shadow_search.objects or masks, plan, window)
-        view = wider_view(reader, masks, plan.pts, frames, clip, object_mask)
+        view = wider_view(deinterlacing(reader, field_delays, masks.read), masks, plan.pts, frames, clip, object_mask)
         found = shadow_search.recent.of(frames, lambda: shadow_search(view))
         return found.beside(clip.first, object_mask)
 

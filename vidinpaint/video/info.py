@@ -2,12 +2,15 @@
 
 from dataclasses import dataclass, field
 from fractions import Fraction
+from typing import Literal
 
 from vidinpaint.core.clip import Colour, Matrix, PixelFormat
 from vidinpaint.core.orientation import UPRIGHT, Turn, matrix_turn
 
 UNSPECIFIED = 2  # H.273's code for "unspecified" primaries, transfer and matrix
 LIMITED_RANGE, FULL_RANGE = 1, 2  # FFmpeg's AVCOL_RANGE_MPEG ("tv") and _JPEG ("pc"); 0 is untagged
+FieldOrder = Literal["top", "bottom"]
+"""The field of an interlaced frame that was taken first: its even rows, or its odd ones."""
 
 _MATRICES: dict[int, Matrix] = {
     0: "rgb",
@@ -43,6 +46,7 @@ class VideoInfo:
     sample_aspect   width of a pixel divided by its height
     rotation        degrees counter-clockwise that players turn the frames by (metadata, not applied)
     display_matrix  the container's nine integers behind `rotation`, or empty
+    field_order     as the first frame is flagged, whatever it shows; None: progressive
     notes           what was guessed or converted while reading, one line each
     """
 
@@ -57,6 +61,7 @@ class VideoInfo:
     sample_aspect: Fraction = Fraction(1)
     rotation: int = 0
     display_matrix: tuple[int, ...] = ()
+    field_order: FieldOrder | None = None
     notes: tuple[str, ...] = ()
 
     @property

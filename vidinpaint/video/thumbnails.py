@@ -7,13 +7,28 @@ import numpy as np
 
 from vidinpaint.core.clip import PixelFormat
 
+COLUMNS = 32  # of a frame that are kept whole, at least
+
 
 @dataclass(frozen=True)
 class ScannedFrame:
-    """One frame of a scan: its time stamp, and a small grey image uint8 (h, w) of it."""
+    """One frame of a scan.
+
+    pts      its time stamp
+    grey     uint8 (h, w): a small image of it
+    columns  uint8 (H, w): some of its columns with all their rows, in grey
+    """
 
     pts: int
     grey: np.ndarray
+    columns: np.ndarray
+
+    @classmethod
+    def of(cls, pts: int, planes: list[np.ndarray], format: PixelFormat, side: int) -> "ScannedFrame":
+        """The arguments are those of `thumbnail`."""
+        plane = planes[1 if format.kind == "rgb" else 0]
+        columns = plane[:, :: max(1, plane.shape[1] // COLUMNS)] >> max(0, format.bits - 8)
+        return cls(pts, thumbnail(planes, format, side), columns.astype(np.uint8))
 
 
 def thumbnail(planes: list[np.ndarray] | tuple[np.ndarray, ...], format: PixelFormat, side: int) -> np.ndarray:

@@ -48,13 +48,15 @@ def _timeline_json(timeline: Timeline) -> dict[str, Any]:
         "shots": timeline.shots,
         "motion": timeline.motion.tolist(),  # float32 to float64 and back is exact
         "picture": timeline.picture and astuple(timeline.picture),
+        "field_delays": None if timeline.field_delays is None else timeline.field_delays.tolist(),
     }
 
 
 def _timeline(written: dict[str, Any]) -> Timeline:
     pts, motion = np.array(written["pts"], np.int64), np.array(written["motion"], np.float32)
     picture = written["picture"] and Box(*written["picture"])
-    return Timeline(pts, Fraction(written["time_base"]), _ranges(written["shots"]), motion, picture)
+    delays = np.array(written["field_delays"], np.float32) if written.get("field_delays") else None
+    return Timeline(pts, Fraction(written["time_base"]), _ranges(written["shots"]), motion, picture, delays)
 
 
 def _detections_json(detections: Detections) -> dict[str, Any]:

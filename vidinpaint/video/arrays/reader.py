@@ -10,7 +10,7 @@ import numpy as np
 from vidinpaint.core.clip import Clip, Colour, PixelFormat
 from vidinpaint.core.errors import ClipError
 from vidinpaint.video.info import SourceRange, VideoInfo
-from vidinpaint.video.thumbnails import ScannedFrame, thumbnail
+from vidinpaint.video.thumbnails import ScannedFrame
 
 
 class ArrayReader:
@@ -40,7 +40,7 @@ class ArrayReader:
     def scan(self, side: int = 72) -> Iterator[ScannedFrame]:
         begin, end = frame_range(self.start, self.end, self.info.rate, len(self._frames))
         for index in range(begin, end):
-            yield ScannedFrame(index, thumbnail(self._planes(index), self.info.format, side))
+            yield ScannedFrame.of(index, self._planes(index), self.info.format, side)
 
     def _planes(self, index: int) -> list[np.ndarray]:
         return list(cv2.split(np.ascontiguousarray(self._frames[index])))

@@ -38,6 +38,7 @@ from vidinpaint.video.containers.trial import first_packets, unsupported_reason
 from vidinpaint.video.files.decoder import Decoder
 from vidinpaint.video.files.demuxing import decoding_errors, main_video, open_container
 from vidinpaint.video.info import Tags, VideoInfo
+from vidinpaint.video.interlacing.field_order import OF_STREAM
 from vidinpaint.video.splicing.source_stream import copied_video
 from vidinpaint.video.splicing.splice import Splice
 from vidinpaint.video.time_stamps.rising import RisingStamps
@@ -212,6 +213,8 @@ def tag_video(stream: VideoStream, info: VideoInfo, tags: Tags) -> None:
     context.color_range, context.color_primaries = tags.range, tags.primaries
     context.color_trc, context.colorspace = tags.transfer, tags.matrix
     context.framerate = info.rate
+    if info.field_order:
+        context.field_order = OF_STREAM[info.field_order]
     if info.display_matrix:
         stream.set_display_matrix(info.display_matrix)
     stream.time_base = info.time_base

@@ -17,6 +17,7 @@ from vidinpaint.video.containers.muxing_errors import output_errors
 from vidinpaint.video.containers.opacity import SEGMENT_OPTIONS
 from vidinpaint.video.files.encoding import Encoding
 from vidinpaint.video.info import LIMITED_RANGE, UNSPECIFIED, Tags, VideoInfo
+from vidinpaint.video.interlacing.field_order import flagged
 from vidinpaint.video.pixels.conversion import convert
 from vidinpaint.video.pixels.planes import frame_of, layout
 
@@ -28,11 +29,23 @@ _MAX_REORDER = 16  # frames by which any of the codecs reorders a frame, at most
 
 
 def encode_segment(path: str | Path, clip: Clip, info: VideoInfo, encoding: Encoding) -> None:
-    """Write `clip` to `path` as one closed segment, with exact time stamps and the source's colour tags."""
+    """Write `clip` to `path` as one closed segment, with exact time stamps and the source's colour tags and field order."""
     name, _ = encoding.pixel_format(clip.format, clip.width, clip.height)
     format = layout(name).format
     tags = encoded_tags(info, clip, encoding)
     options = SEGMENT_OPTIONS if format.alpha and encoding.codec == "vp9" else {}
+    if info.field_order:
+        encoding = encoding.interlaced(info.field_order, format, clip.height)
+
+    def frame_at(t: int) -> av.VideoFrame:
+        """One at a time, because a conversion takes memory."""
+        one = convert(clip.frame(t), format)
+        frame = frame_of([plane[0] for plane in one.planes], format, name)
+        frame.pts = int(clip.pts[t] - clip.pts[0])
+        frame.time_base = clip.time_base
+        set_tags(frame, tags)
+        return frame
+
     with output_errors(path), av.open(str(path), "w", format="nut", container_options=options) as container:
         container.metadata[FIRST_PTS] = str(clip.pts[0])
         stream = container.add_stream(
@@ -48,13 +61,8 @@ def encode_segment(path: str | Path, clip: Clip, info: VideoInfo, encoding: Enco
         stream.time_base = stream.codec_context.time_base = clip.time_base
         stream.codec_context.sample_aspect_ratio = info.sample_aspect
         set_tags(stream.codec_context, tags)
-        decoded = _decoding_times(clip)
-        for t in range(len(clip)):  # frame by frame, because a conversion takes memory
-            one = convert(clip.frame(t), format)
-            frame = frame_of([plane[0] for plane in one.planes], format, name)
-            frame.pts = int(clip.pts[t] - clip.pts[0])
-            frame.time_base = clip.time_base
-            set_tags(frame, tags)
+        decoded, frames = _decoding_times(clip), map(frame_at, range(len(clip)))
+        for frame in flagged(frames, info.field_order) if info.field_order else frames:
             _store(container, stream.encode(frame), decoded)
         _store(container, stream.encode(None), decoded)
 

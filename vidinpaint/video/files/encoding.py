@@ -11,6 +11,7 @@ import av
 from vidinpaint.core.clip import PixelFormat
 from vidinpaint.core.errors import SettingError
 from vidinpaint.core.settings import Settings, setting
+from vidinpaint.video.info import FieldOrder
 from vidinpaint.video.pixels.planes import layout, planar
 
 CODECS = {"h264": "libx264", "hevc": "libx265", "ffv1": "ffv1", "vp9": "libvpx-vp9"}
@@ -83,6 +84,16 @@ class Encoding(Settings):
         if self.codec not in _PARAMETERS:
             return replace(self, crf=4)
         return self.with_parameters("zones=0,9999999,q=8")  # another crf would change the header
+
+    def interlaced(self, order: FieldOrder, format: PixelFormat, height: int) -> Self:
+        """The same encoding for interlaced frames of this format and height.
+
+        H.264 codes their fields apart, if both have whole rows of chroma. FFV1 needs only the flags of the frames, and
+        the other codecs know no fields.
+        """
+        if self.codec != "h264" or height % (2 << format.chroma_y):
+            return self
+        return self.with_parameters("tff=1" if order == "top" else "bff=1")
 
     def with_parameters(self, parameters: str) -> Self:
         """The same encoding with further parameters of x264 or x265, as "name=value:name=value"."""

@@ -11,6 +11,7 @@ from av.video.stream import VideoStream
 from vidinpaint.core.orientation import UPRIGHT, matrix_turn
 from vidinpaint.video.containers.frame_side_data import side_data
 from vidinpaint.video.info import FULL_RANGE, UNSPECIFIED, Tags, VideoInfo, colour_of
+from vidinpaint.video.interlacing.field_order import field_order_of
 from vidinpaint.video.pixels.planes import Layout
 
 
@@ -20,8 +21,6 @@ def probe(path: str | Path, stream: VideoStream, frame: av.VideoFrame, pixel_lay
     colour, colour_note = colour_of(tags, pixel_layout.format, frame.height)
     aspect = stream.sample_aspect_ratio
     notes = [pixel_layout.note, colour_note]
-    if frame.interlaced_frame:
-        notes.append("interlaced source treated as progressive")
     matrix = _display_matrix(frame)
     notes.append(_orientation_note(matrix, frame))
     assert stream.time_base is not None
@@ -37,6 +36,7 @@ def probe(path: str | Path, stream: VideoStream, frame: av.VideoFrame, pixel_lay
         sample_aspect=aspect if aspect and aspect > 0 else Fraction(1),
         rotation=frame.rotation,
         display_matrix=matrix,
+        field_order=field_order_of(frame),
         notes=tuple(note for note in notes if note),
     )
 

@@ -25,7 +25,7 @@ from vidinpaint.video.files.tag_encoding import tag_note
 from vidinpaint.video.files.truncation import announced_seconds, is_truncated
 from vidinpaint.video.info import SourceRange
 from vidinpaint.video.pixels.planes import Layout, fits, layout_of, planes_of
-from vidinpaint.video.thumbnails import ScannedFrame, thumbnail
+from vidinpaint.video.thumbnails import ScannedFrame
 
 _log = logging.getLogger(__name__)
 _MAX_GAP_SECONDS = 5  # decoding through a shorter gap costs less than seeking to a key frame
@@ -113,7 +113,7 @@ class FileReader:
                 if keep:
                     self._short.add(len(stamps), planes, len(self._clock.stamps))
                 stamps.append(pts)
-                yield ScannedFrame(pts, thumbnail(planes, self._layout.format, side))
+                yield ScannedFrame.of(pts, planes, self._layout.format, side)
             else:
                 to_end = True
             self._note(decoder, np.array(stamps, np.int64), to_end)

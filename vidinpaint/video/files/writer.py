@@ -281,6 +281,8 @@ def lost_metadata(file: Path, info: VideoInfo, tags: Tags, opacity: bool) -> lis
             notes.append(f"{container} does not keep the colour {name} {expected} of this codec")
     if found.sample_aspect != info.sample_aspect:
         notes.append(f"{container} does not keep the sample aspect ratio {info.sample_aspect}")
+    if found.field_order != info.field_order:
+        notes.append("the frames are no longer flagged as interlaced, so players may show combs: try --codec ffv1")
     if found.turn != info.turn:
         notes.append(f"{container} does not keep that players show the clip {info.turn}")
     return notes

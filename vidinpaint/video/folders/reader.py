@@ -16,7 +16,7 @@ from vidinpaint.video.arrays.reader import frame_range
 from vidinpaint.video.folders.frame_files import frame_files
 from vidinpaint.video.folders.still_header import StillFormat, richest, still_format
 from vidinpaint.video.info import SourceRange, VideoInfo
-from vidinpaint.video.thumbnails import ScannedFrame, thumbnail
+from vidinpaint.video.thumbnails import ScannedFrame
 
 _REPLACE = "Replace, convert or remove that file."
 
@@ -54,7 +54,7 @@ class FolderReader:
     def scan(self, side: int = 72) -> Iterator[ScannedFrame]:
         begin, end = frame_range(self.start, self.end, self.info.rate, len(self.files))
         for index in range(begin, end):
-            yield ScannedFrame(index, thumbnail(self._planes(index), self.info.format, side))
+            yield ScannedFrame.of(index, self._planes(index), self.info.format, side)
 
     def locate(self, pts: np.ndarray) -> SourceRange:
         numbers = numbers_of([file.stem for file in self.files])

@@ -177,6 +177,14 @@ def composite_into_planes(
     in_threads(composite, range(len(masks)))
 
 
+def samples_under(mask: np.ndarray, format: PixelFormat, plane: int) -> np.ndarray:
+    """bool (h, w): the samples of a plane that `composite_into_planes` writes for a mask bool (H, W) of its pixels."""
+    if format.plane_shape(plane, *mask.shape) == mask.shape:
+        return mask
+    box = Box(0, 0, *mask.shape[::-1])
+    return _block_max(_with_chroma_reach(_placed(mask, box, box, format), format), format)
+
+
 def codes_in(clip: Clip, t: int, box: Box, format: PixelFormat, colour: Colour) -> np.ndarray:
     """A crop of frame t in the codes of another format with full-size chroma, float32 (h, w, 3), not clipped."""
     codes = _codes(tuple(plane[t] for plane in clip.planes), clip.format, clip.colour, box)

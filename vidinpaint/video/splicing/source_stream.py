@@ -139,8 +139,9 @@ def _check(path: str | Path, codecs: Collection[str]) -> None:
             raise CannotSplice(f"the clip is {stream.codec_context.name}, of which no groups are replaced")
         if any("Dolby" in NAMES[kind] for kind in side_data_boxes(stream)):
             raise CannotSplice("the frames of the clip have Dolby Vision metadata")
-        if any(frame.interlaced_frame for frame in islice(container.decode(stream), 1)):
-            raise CannotSplice("the clip is interlaced")
+        first = islice(container.decode(stream), 1)
+        if stream.codec_context.name == "hevc" and any(frame.interlaced_frame for frame in first):
+            raise CannotSplice("the clip is interlaced HEVC")
 
 
 def _edges(pts: np.ndarray, starts: list[int]) -> tuple[int, ...]:

@@ -1,0 +1,26 @@
+"""`filtered`: frames through one of FFmpeg's filters."""
+
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from fractions import Fraction
+from itertools import chain
+
+import av
+from av.filter import Graph
+
+
+def filtered(frames: Iterable[av.VideoFrame], name: str, options: str) -> Iterator[av.VideoFrame]:
+    """What the filter makes of frames of one size and format, at least one; they keep their time stamps."""
+    rest = iter(frames)
+    first, graph = next(rest), Graph()
+    source = graph.add(
+        "buffer",
+        f"video_size={first.width}x{first.height}:pix_fmt={first.format.name}:time_base={first.time_base or Fraction(1)}"
+        f":colorspace={int(first.colorspace)}:range={int(first.color_range)}",
+    )
+    graph.link_nodes(source, graph.add(name, options), graph.add("buffersink")).configure()
+    for frame in chain([first], rest, [None]):
+        graph.vpush(frame)
+        with suppress(av.BlockingIOError, av.EOFError):
+            while True:
+                yield graph.vpull()

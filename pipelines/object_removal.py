@@ -14,7 +14,7 @@ from vidinpaint.stages.finish import Finish
 from vidinpaint.stages.flicker import ReduceFlicker
 from vidinpaint.stages.flow import EstimateFlowInLayers
 from vidinpaint.stages.inpaint import Inpaint
-from vidinpaint.stages.interlacing import ChooseFields, Deinterlace, Interlace
+from vidinpaint.stages.interlacing import Deinterlace, Interlace
 from vidinpaint.stages.join import JoinWindows, KeepBeginning
 from vidinpaint.stages.layers import CropLayers, DrawLayers, FindLayers
 from vidinpaint.stages.mask import OpenMasks, ReadMask
@@ -29,7 +29,7 @@ from vidinpaint.stages.remnants import FindRemnants, PrepareRemnantSearch, Remov
 from vidinpaint.stages.replaced_surroundings import MeetSurroundings
 from vidinpaint.stages.resting import FindMoving, PropagateAtRest
 from vidinpaint.stages.ringing import ClearRinging, FindTextRims
-from vidinpaint.stages.scan import Scan
+from vidinpaint.stages.scan import ScanWithFields
 from vidinpaint.stages.shading import MatchShading
 from vidinpaint.stages.shadows import (
     ChooseShadows,
@@ -43,8 +43,7 @@ from vidinpaint.stages.things_behind import ShowThingsBehind
 from vidinpaint.stages.written import CollectWritten
 
 graph = Graph(
-    timeline=Scan(),
-    field_delays=ChooseFields(),
+    timeline=ScanWithFields(),
     detections=Detect(),
     given_masks=OpenMasks(),
     mask_fit=MeasureFit(),

@@ -51,3 +51,10 @@ def spray(frames: int, height: int, width: int) -> np.ndarray:
     noise = np.random.default_rng(0).standard_normal((frames + 2, height, width), np.float32)
     detail = np.stack([cv2.GaussianBlur(noise[t : t + 3].sum(0), (0, 0), 1) for t in range(frames)])
     return np.repeat(np.clip(0.5 + 0.12 * detail / detail.std(), 0, 1)[..., None], 3, 3)
+
+
+def woven(even: np.ndarray, odd: np.ndarray) -> np.ndarray:
+    """Interlaced frames (T, H, ...): the even rows of some pictures, and the odd rows of others."""
+    frames = even.copy()
+    frames[:, 1::2] = odd[:, 1::2]
+    return frames

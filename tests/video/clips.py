@@ -9,6 +9,8 @@ import av
 import numpy as np
 
 from vidinpaint.core.clip import PixelFormat
+from vidinpaint.video.info import FieldOrder
+from vidinpaint.video.interlacing.field_order import flagged
 from vidinpaint.video.pixels.planes import frame_of, planar
 
 BASE = Fraction(1, 12800)
@@ -32,6 +34,7 @@ class Recipe:
     attachment: bytes | None = None
     chapters: bool = False
     container_options: dict[str, str] = field(default_factory=dict)
+    field_order: FieldOrder | None = None
 
 
 def pictures(recipe: Recipe) -> list[np.ndarray]:
@@ -82,7 +85,7 @@ def write(path: Path, recipe: Recipe = Recipe()) -> list[np.ndarray]:
             frame = frame_of([plane[t] for plane in planes], format, recipe.format)
             frame.pts, frame.time_base = stamp, recipe.base
             _tag(frame, recipe)
-            packets += stream.encode(frame)
+            packets += stream.encode(*(flagged([frame], recipe.field_order) if recipe.field_order else [frame]))
         packets += stream.encode(None)
         for number, audio in enumerate(audio_streams):
             packets += _beeps(audio, number)

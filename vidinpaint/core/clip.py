@@ -58,6 +58,12 @@ class PixelFormat:
             return -(-height >> self.chroma_y), -(-width >> self.chroma_x)
         return height, width
 
+    def slices(self, plane: int, box: Box) -> tuple[slice, slice]:
+        """Rows and columns of one plane for a box of pixels that begins with a whole block of chroma."""
+        top, left = self.plane_shape(plane, box.y, box.x)
+        bottom, right = self.plane_shape(plane, box.y + box.height, box.x + box.width)
+        return slice(top, bottom), slice(left, right)
+
 
 @dataclass(frozen=True)
 class Colour:

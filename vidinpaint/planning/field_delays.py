@@ -33,8 +33,10 @@ class FieldDelays:
             self._combs.append(_combs(self._last, columns))
         self._last = columns
 
-    def of(self, shots: Sequence[Range]) -> np.ndarray:
+    def of(self, shots: Sequence[Range]) -> np.ndarray | None:
         """float32 (T,): the time from the even rows of each frame to its odd ones, in frames: 0, ±.5 or ±1.
+
+        None if all are 0.
 
         shots  of the frames that were watched; a shot is interlaced as a whole or not at all
         """
@@ -42,7 +44,7 @@ class FieldDelays:
         delays = np.zeros(len(combs) + 1, np.float32)
         for start, stop in shots:
             delays[start:stop] = _delays(*combs[start : stop - 1].T)
-        return delays
+        return delays if delays.any() else None
 
 
 def _combs(frame: np.ndarray, following: np.ndarray) -> tuple[float, float, float]:

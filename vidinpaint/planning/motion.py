@@ -10,10 +10,9 @@ from functools import lru_cache
 import cv2
 import numpy as np
 
+from vidinpaint.numerics.swing import swing
+
 MIN_PEAK = 0.05  # of the correlation; below, the two pictures have no common shift
-COARSE = 4  # pixels that become one where a swing is looked for
-SLOW = 2  # coarse pixels up to which a shift is no swing
-MAX_SWING_COST, NOISE = 0.6, 4.0  # of that of a slow shift; grey levels squared
 
 
 def shift(before: np.ndarray, after: np.ndarray) -> float:
@@ -21,7 +20,7 @@ def shift(before: np.ndarray, after: np.ndarray) -> float:
     first, second = before.astype(np.float32), after.astype(np.float32)
     if min(first.shape) < 8:
         return 0.0
-    return max(_by_phases(first, second), _swing(first, second))
+    return max(_by_phases(first, second), float(np.hypot(*swing(first, second))) / len(first))
 
 
 def _by_phases(first: np.ndarray, second: np.ndarray) -> float:
@@ -38,17 +37,3 @@ def _window(shape: tuple[int, ...]) -> tuple[np.ndarray, Sequence[float]]:
     """The weights of the pixels, and the shift of a picture against itself: for some sizes, not 0 in OpenCV."""
     noise = np.random.default_rng(0).random(shape, np.float32)
     return cv2.createHanningWindow(shape[::-1], cv2.CV_32F), cv2.phaseCorrelate(noise, noise)[0]
-
-
-def _swing(first: np.ndarray, second: np.ndarray) -> float:
-    """The same for a camera that swings round, else 0: phases then follow what is sharp, not the blurred ground."""
-    height, width = (side // COARSE for side in first.shape)
-    y, x = height // 5, width // 3
-    if min(y, x) < SLOW:
-        return 0.0
-    first, second = (cv2.resize(each, (width, height), interpolation=cv2.INTER_AREA) for each in (first, second))
-    middle = first[y:-y, x:-x]
-    costs = cv2.matchTemplate(second, middle, cv2.TM_SQDIFF) / middle.size + NOISE
-    least, _, (column, row), _ = cv2.minMaxLoc(costs)
-    slow = costs[y - SLOW : y + SLOW + 1, x - SLOW : x + SLOW + 1].min()
-    return float(np.hypot(column - x, row - y)) / height if least < MAX_SWING_COST * slow else 0.0

@@ -58,10 +58,8 @@ class MeasureFit(Settings):
     name: ClassVar[str] = "mask_fit"
     phase: ClassVar[Phase] = "plan"
 
-    def __call__(
-        self, reader: Reader, given_masks: Masks, timeline: Timeline, field_delays: np.ndarray | None = None
-    ) -> MaskFit:
-        reader = deinterlacing(reader, field_delays, given_masks.read)  # combs look like an outline beside any mask
+    def __call__(self, reader: Reader, given_masks: Masks, timeline: Timeline) -> MaskFit:
+        reader = deinterlacing(reader, timeline.field_delays, given_masks.read)  # combs would pass for an outline
         return MaskFit.of([self._of_group(reader, timeline, *group) for group in given_masks.groups])
 
     def _of_group(self, reader: Reader, timeline: Timeline, origin: Origin, masks: Masks) -> MaskFit:

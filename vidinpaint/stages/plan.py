@@ -23,6 +23,8 @@ from vidinpaint.propagation.thin_parts import are_strokes
 from vidinpaint.stages.open_ends import OpenEnds
 from vidinpaint.video.readers import Reader
 
+_FIELDS_NOTE = "frames show the combs of interlacing: they were inpainted field by field (--set scan.fields=false: not)"
+
 
 @dataclass(frozen=True)
 class MakePlan(WindowSettings):
@@ -57,6 +59,8 @@ class MakePlan(WindowSettings):
         notes: tuple[str, ...] = () if fitted == self else (_note(fitted.memory, self.memory),)
         if open_ends and (cuts := open_ends.between(0, len(timeline))):
             timeline, notes = replace(timeline, shots=divided(timeline.shots, cuts)), (*notes, _open_note(cuts))
+        if timeline.field_delays is not None:
+            notes = (*notes, _FIELDS_NOTE)
         windows = fitted.windows(reader, masks, mask_boxes, timeline, timeline.shots)
         if closed_groups is None or not np.array_equal(closed_groups.pts, timeline.pts):
             return Plan(timeline.pts, timeline.time_base, timeline.shots, windows, notes=notes)
@@ -75,6 +79,8 @@ class MakePlan(WindowSettings):
         """The windows of some shots, or of parts of them, given as half-open ranges; room: see `make_windows`."""
         info = reader.info
         frame_bytes = info.format.frame_bytes(info.height, info.width)
+        if timeline.field_delays is not None:  # frames are held as they were decoded, too
+            frame_bytes += frame_bytes // 2
         size = info.width, info.height
         frugal = self.automatic and downscaling_steps(*size, LONGEST) > 0
         thick = partial(self._are_thick, masks, info.height)

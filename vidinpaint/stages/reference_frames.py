@@ -83,11 +83,10 @@ class CompleteReferenceFrames(UsesInpainters):
         plan: Plan,
         shot: int,
         shadow_search: ShadowSearch | None = None,
-        field_delays: np.ndarray | None = None,
     ) -> ReferenceSet:
         """With a search, shadows are hidden, too: a window that takes the ground under one would get it back."""
         start, stop = plan.shots[shot]
-        reader = deinterlacing(reader, field_delays, masks.read)
+        reader = deinterlacing(reader, timeline.field_delays, masks.read)
 
         def read(steps: Steps) -> Sequence[ShotFrame]:
             selected = _selected(masks, range(start, stop), min(self.count, _max_frames(reader)))

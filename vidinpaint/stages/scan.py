@@ -11,6 +11,7 @@ from vidinpaint.core.closed_groups import ClosedGroups
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.progress import Progress
 from vidinpaint.core.ranges import Range, merged
+from vidinpaint.core.settings import Settings, setting
 from vidinpaint.masks.specs import MaskSpec
 from vidinpaint.masks.timing import frames_between
 from vidinpaint.numerics.threads import made_ahead
@@ -45,19 +46,19 @@ class Scan:
         bars, inset = BlackBars(), InsetPicture()
 
         def timeline(frames: Iterator[ScannedFrame]) -> Timeline:
-            fields = FieldDelays()
+            fields = self._field_delays()
 
             def watched() -> Iterator[tuple[int, np.ndarray]]:
                 for scanned in made_ahead(frames, _AHEAD):
                     progress.advance(1)
                     bars.watch(scanned.pts, scanned.grey)
                     inset.watch(scanned.pts, scanned.grey)
-                    fields.watch(scanned.columns)
+                    if fields:
+                        fields.watch(scanned.columns)
                     yield scanned.pts, scanned.grey
 
             made = make_timeline(watched(), reader.info.time_base)
-            delays = fields.of(made.shots)
-            return replace(made, field_delays=delays) if delays.any() else made
+            return replace(made, field_delays=fields.of(made.shots)) if fields else made
 
         def with_picture(timeline: Timeline) -> Timeline:
             def luma(pts: int) -> np.ndarray:
@@ -75,6 +76,19 @@ class Scan:
                 if all(np.array_equal(one.pts, pts[slice(*part)]) for one, part in zip(timelines, parts)):
                     return with_picture(joined(timelines, parts, pts, reader.info.time_base))
         return with_picture(timeline(reader.scan(keep=True) if isinstance(reader, FileReader) else reader.scan()))
+
+    def _field_delays(self) -> FieldDelays | None:
+        return None
+
+
+@dataclass(frozen=True)
+class ScanWithFields(Scan, Settings):
+    """Reads frames once, at low resolution, for time stamps, shots and the combs of interlacing."""
+
+    fields: bool = setting(True, "Whether frames that show the combs of interlacing are inpainted field by field.")
+
+    def _field_delays(self) -> FieldDelays | None:
+        return FieldDelays() if self.fields else None
 
 
 def _around_masks(specs: Sequence[MaskSpec], groups: ClosedGroups, reader: FileReader) -> tuple[Range, ...]:

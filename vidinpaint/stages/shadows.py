@@ -115,12 +115,13 @@ class FindShadows:
         window: Window,
         clip: Clip,
         object_mask: np.ndarray,
-        field_delays: np.ndarray | None = None,
+        timeline: Timeline,
     ) -> Shadows:
         if not shadow_search.is_on or len(clip) < 2 or not shadow_search.objects_in(clip.first, object_mask).any():
             return Shadows(object_mask, object_mask)
         frames = frames_in_view(shadow_search.objects or masks, plan, window)
-        view = wider_view(deinterlacing(reader, field_delays, masks.read), masks, plan.pts, frames, clip, object_mask)
+        reader = deinterlacing(reader, timeline.field_delays, masks.read)
+        view = wider_view(reader, masks, plan.pts, frames, clip, object_mask)
         found = shadow_search.recent.of(frames, lambda: shadow_search(view))
         return found.beside(clip.first, object_mask)
 
@@ -132,8 +133,15 @@ class IncludeShadows:
     name: ClassVar[str] = "include_shadows"
     phase: ClassVar[Phase] = "read"
 
-    def __call__(self, shadows: Shadows) -> np.ndarray:
-        return shadows.mask
+    def __call__(self, shadows: Shadows, object_mask: np.ndarray, window: Window, timeline: Timeline) -> np.ndarray:
+        """In the second field of an interlaced frame, a shadow is on its way to where the next frame has it."""
+        if timeline.field_delays is None or shadows.mask is object_mask:
+            return shadows.mask
+        mask = shadows.mask.copy()
+        for t in np.flatnonzero(timeline.field_delays[window.read_start : window.read_stop - 1]):
+            ahead = shadows.mask[t + 1] > object_mask[t + 1]
+            mask[t] |= ahead if shadows.covered is None else ahead > shadows.covered[t]
+        return mask
 
 
 @dataclass(frozen=True)

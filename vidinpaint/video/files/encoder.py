@@ -29,7 +29,7 @@ _MAX_REORDER = 16  # frames by which any of the codecs reorders a frame, at most
 
 
 def encode_segment(path: str | Path, clip: Clip, info: VideoInfo, encoding: Encoding) -> None:
-    """Write `clip` to `path` as one closed segment, with exact time stamps and the source's colour tags and field order."""
+    """Write `clip` to `path` as one closed segment, with exact time stamps and the source's tags and field order."""
     name, _ = encoding.pixel_format(clip.format, clip.width, clip.height)
     format = layout(name).format
     tags = encoded_tags(info, clip, encoding)

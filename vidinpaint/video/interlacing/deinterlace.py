@@ -3,17 +3,13 @@
 import av
 import numpy as np
 
-from vidinpaint.core.clip import Clip
+from vidinpaint.core.clip import Clip, PixelFormat
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.morphology import bounding_box
+from vidinpaint.video.interlacing.fields import ALIGNED, around, second_rows
 from vidinpaint.video.interlacing.filtered import filtered
 from vidinpaint.video.pixels.colour import samples_under
 from vidinpaint.video.pixels.planes import frame_of, layout, planes_of
-
-
-def second_rows(delay: float) -> slice:
-    """The rows, in any plane, of the later field of a frame; delay: see `deinterlaced`."""
-    return slice(int(delay > 0), None, 2)
 
 
 def deinterlaced(clip: Clip, delays: np.ndarray, masks: np.ndarray) -> Clip:
@@ -31,26 +27,31 @@ def deinterlaced(clip: Clip, delays: np.ndarray, masks: np.ndarray) -> Clip:
     for order in {*np.sign(delays[delays != 0])}:
         frames = (_without_masked(clip, t, masks[t]) for t in range(len(clip)))
         for t, frame in enumerate(filtered(frames, "bwdif", f"mode=send_frame:parity={'tff' if order > 0 else 'bff'}")):
-            if np.sign(delays[t]) == order:
-                planes = planes_of(frame.reformat(format=format.name), layout(format.name))
-                for number, new in enumerate(planes[: format.colour_planes]):
-                    np.copyto(result.planes[number][t], new, where=~samples_under(masks[t], format, number))
+            if np.sign(delays[t]) != order:
+                continue
+            planes, rows = planes_of(frame.reformat(format=format.name), layout(format.name)), second_rows(order)
+            for plane, new in zip(result.planes[: format.colour_planes], planes):
+                plane[t, rows] = new[rows]
+            for plane, old, (region, masked) in zip(result.planes, clip.planes, _masked(masks[t], format)):
+                np.copyto(plane[t][region], old[t][region], where=masked)
     return result
+
+
+def _masked(mask: np.ndarray, format: PixelFormat) -> list[tuple[tuple[slice, slice], np.ndarray]]:
+    """For each plane of colour: a region around a mask bool (H, W), and the samples under it there; none if empty."""
+    if not (box := bounding_box(mask)):
+        return []
+    box = around(box, ALIGNED, mask.shape)
+    return [(format.slices(number, box), one) for number, one in enumerate(samples_under(mask, format, box))]
 
 
 def _without_masked(clip: Clip, t: int, mask: np.ndarray) -> av.VideoFrame:
     """Frame t, with a smooth fill in each field under the mask: the filter would mix that into the rows beside it."""
     planes = [plane[t].copy() for plane in clip.planes]
-    for number, plane in enumerate(planes[: clip.format.colour_planes]):
-        masked = samples_under(mask, clip.format, number)
+    for plane, (region, masked) in zip(planes, _masked(mask, clip.format)):
         for rows in (slice(0, None, 2), slice(1, None, 2)):
-            _fill(plane[rows], masked[rows])
+            field = plane[region][rows]
+            field[:] = np.rint(push_pull(field[..., None], ~masked[rows])[..., 0])
     frame = frame_of(planes, clip.format, clip.format.name)
     frame.pts = t
     return frame
-
-
-def _fill(field: np.ndarray, masked: np.ndarray) -> None:
-    if box := bounding_box(masked):
-        around = box.expanded(1, 1, *masked.shape[::-1]).slices
-        field[around] = np.rint(push_pull(field[around][..., None].astype(np.float32), ~masked[around])[..., 0])

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from fractions import Fraction
 from itertools import chain
 
 import av
@@ -14,10 +13,9 @@ def filtered(frames: Iterable[av.VideoFrame], name: str, options: str) -> Iterat
     rest = iter(frames)
     first, graph = next(rest), Graph()
     source = graph.add(
-        "buffer",
-        f"video_size={first.width}x{first.height}:pix_fmt={first.format.name}:time_base={first.time_base or Fraction(1)}"
-        f":colorspace={int(first.colorspace)}:range={int(first.color_range)}",
-    )
+        "buffer", video_size=f"{first.width}x{first.height}", pix_fmt=first.format.name,
+        time_base=str(first.time_base or 1), colorspace=str(int(first.colorspace)), range=str(int(first.color_range)),
+    )  # fmt: skip
     graph.link_nodes(source, graph.add(name, options), graph.add("buffersink")).configure()
     for frame in chain([first], rest, [None]):
         graph.vpush(frame)

@@ -177,12 +177,15 @@ def composite_into_planes(
     in_threads(composite, range(len(masks)))
 
 
-def samples_under(mask: np.ndarray, format: PixelFormat, plane: int) -> np.ndarray:
-    """bool (h, w): the samples of a plane that `composite_into_planes` writes for a mask bool (H, W) of its pixels."""
-    if format.plane_shape(plane, *mask.shape) == mask.shape:
-        return mask
-    box = Box(0, 0, *mask.shape[::-1])
-    return _block_max(_with_chroma_reach(_placed(mask, box, box, format), format), format)
+def samples_under(mask: np.ndarray, format: PixelFormat, box: Box) -> list[np.ndarray]:
+    """The samples that `composite_into_planes` writes for a mask bool (H, W): bool (h, w) for each plane of colour.
+
+    box  the part of the frame to give them for, from whole blocks of chroma on; see `PixelFormat.slices`
+    """
+    inside = mask[box.slices]
+    if not (format.chroma_x or format.chroma_y):
+        return [inside] * format.colour_planes
+    return [inside, *[_block_max(_with_chroma_reach(_placed(inside, box, box, format), format), format)] * 2]
 
 
 def codes_in(clip: Clip, t: int, box: Box, format: PixelFormat, colour: Colour) -> np.ndarray:

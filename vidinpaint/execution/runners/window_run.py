@@ -12,7 +12,7 @@ import numpy as np
 
 from vidinpaint.checking.record import WindowCheck
 from vidinpaint.core.canvas import Canvas
-from vidinpaint.core.graph import CHECKED, FINISHED, MASK, PLAN, Graph, Phase
+from vidinpaint.core.graph import CHECKED, FINISHED, MASK, PLAN, WRITTEN, Graph, Phase
 from vidinpaint.core.neighbours import LastFrame, Neighbours
 from vidinpaint.core.progress import Progress
 from vidinpaint.core.unused_memory import return_unused_memory
@@ -133,7 +133,7 @@ class WindowRun:
 
     def _merge(self, values: Mapping[str, Any], crops: Crops, neighbours: Neighbours) -> dict[str, Any]:
         merged = {name: tuple(crop[name] for crop in crops) for name in self._merged}
-        return self._phase("merge", {**values, **merged, "neighbours": neighbours})
+        return self._phase("merge", {**values, **merged, "neighbours": neighbours}, needed={WRITTEN})
 
     def _neighbours(self, window: Window, patience: float) -> Neighbours:
         """patience: seconds that another worker is given to leave the last frame of the window before."""

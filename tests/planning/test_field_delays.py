@@ -7,6 +7,7 @@ from tests.scenes import pan, woven
 from vidinpaint.planning.field_delays import FieldDelays
 
 PICTURES = np.rint(255 * pan(24, 96, 32, 3, 1)[..., 1]).astype(np.uint8)
+NOISE = np.random.default_rng(0).integers(0, 256, (12, 96, 32), np.uint8)
 INTERLACED = woven(PICTURES[0::2], PICTURES[1::2])
 
 
@@ -33,13 +34,14 @@ def test_in_a_film_that_was_telecined_two_frames_in_five_hold_a_field_of_the_nex
     [
         PICTURES,
         PICTURES.repeat(2, 1),
+        np.stack([np.roll(NOISE[0].repeat(2, 0), 2 * t, 0) for t in range(12)]),
         woven(PICTURES, PICTURES // 2),
         PICTURES[:1].repeat(12, 0),
-        np.random.default_rng(0).integers(0, 256, (12, 96, 32), np.uint8),
+        NOISE,
         INTERLACED[:1],
         INTERLACED[:, :3],
     ],
-    ids=["a pan", "doubled rows", "dark scan lines", "a still", "noise", "one frame", "three rows"],
+    ids=["a pan", "doubled rows", "pixel art", "dark scan lines", "a still", "noise", "one frame", "three rows"],
 )
 def test_progressive_frames_have_no_delay(frames: np.ndarray) -> None:
     assert delays_of(frames) == []

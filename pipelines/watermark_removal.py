@@ -10,6 +10,7 @@ from vidinpaint.stages.finish import Finish
 from vidinpaint.stages.flicker import ReduceFlicker
 from vidinpaint.stages.flow import EstimateFlow
 from vidinpaint.stages.inpaint import Inpaint
+from vidinpaint.stages.interlacing import Deinterlace
 from vidinpaint.stages.marks import EstimateMarks, MaskMarks
 from vidinpaint.stages.mask import OpenMasks, ReadMask
 from vidinpaint.stages.mask_fit import CoverAnything
@@ -18,13 +19,13 @@ from vidinpaint.stages.plan import MakePlan
 from vidinpaint.stages.propagate import Propagate
 from vidinpaint.stages.reference_frames import CompleteReferenceFrames
 from vidinpaint.stages.resting import FindMoving, PropagateAtRest
-from vidinpaint.stages.scan import Scan
+from vidinpaint.stages.scan import ScanWithFields
 from vidinpaint.stages.sequences import JOIN_AND_WRITE
 from vidinpaint.stages.shading import MatchShading
 from vidinpaint.stages.unblend import CropUnblended, CropUnknown, FuseUnblended, Unblend
 
 graph = Graph(
-    timeline=Scan(),
+    timeline=ScanWithFields(),
     detections=Detect(),
     given_masks=OpenMasks(default="mark text"),
     mask_fit=CoverAnything(),
@@ -33,7 +34,8 @@ graph = Graph(
     open_ends=FindOpenEnds(),
     plan=MakePlan(),
     reference_frames=CompleteReferenceFrames(),
-    clip=Decode(),
+    decoded=Decode(),
+    clip=Deinterlace(),
     mask=ReadMask(),
     unblended=Unblend(),
     crop_mask=CropUnknown(),

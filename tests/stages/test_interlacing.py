@@ -3,6 +3,7 @@
 from dataclasses import replace
 from fractions import Fraction
 from pathlib import Path
+from unittest.mock import Mock
 
 import av
 import numpy as np
@@ -14,10 +15,12 @@ from tests.video.clips import Recipe, pixel_format, write
 from vidinpaint.core.clip import Clip, Colour
 from vidinpaint.core.window import Box, Window
 from vidinpaint.execution.jobs.plan_file import known_values, read_values
+from vidinpaint.marks.placed import Marks, PlacedMark
+from vidinpaint.marks.template import Template
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.planning.timeline import Timeline
 from vidinpaint.stages.found_shadows import Shadows
-from vidinpaint.stages.interlacing import Interlace
+from vidinpaint.stages.interlacing import Deinterlace, Interlace
 from vidinpaint.stages.shadows import IncludeShadows
 from vidinpaint.video.info import FieldOrder
 from vidinpaint.video.interlacing.deinterlace import deinterlaced
@@ -48,6 +51,24 @@ def test_both_fields_get_the_background_of_their_own_moment(first: int) -> None:
         new, old = (psnr(one[:, rows] / 255, truth[:, rows] / 255, MASKS[:, rows]) for one in (result, whole))
         assert new > old + 3
     np.testing.assert_array_equal(result[~MASKS], given[~MASKS])
+
+
+@pytest.mark.parametrize(("opacity", "by_fields"), [(0.4, False), (0.9, True)])
+def test_a_faint_mark_keeps_both_of_its_fields_beside_a_crop_that_does_not(opacity: float, by_fields: bool) -> None:
+    left, right, everywhere = Box(0, 0, 40, H), Box(40, 0, W - 40, H), np.ones((19, 22), bool)
+    template = Template(
+        np.full((19, 22), opacity, np.float32), np.ones((19, 22, 3), np.float32), np.zeros((19, 22), np.float32)
+    )
+    marks = Marks((PlacedMark(template, everywhere, everywhere, 51, 37, 0, T, np.ones(T, np.float32), 0.9),))
+    masks, window = MASKS | box_masks(T, H, W, (10, 40, 12, 12)), replace(WINDOW, crops=(left, right))
+    frames = clip_of(woven(PICTURES[0::2], PICTURES[1::2]))
+    pictures = Deinterlace()(frames, Mock(read=lambda start, stop: masks), TIMELINE, window, marks)
+    changed = pictures.planes[0] != frames.planes[0]
+    assert [changed[:, *crop.slices].any() for crop in window.crops] == [True, by_fields]
+    pictures.planes[0][masks] //= 2
+    luma = Interlace()(frames, TIMELINE, masks, window, pictures, marks).planes[0]
+    assert np.array_equal(luma[MASKS], frames.planes[0][MASKS] // 2) != by_fields
+    np.testing.assert_array_equal(luma[~masks], frames.planes[0][~masks])
 
 
 def test_what_a_mask_hides_does_not_get_into_the_rows_beside_it() -> None:

@@ -3,19 +3,23 @@
 Flow cannot follow a frame that shows two moments, and what is propagated from it has the wrong combs.
 """
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import ClassVar, NamedTuple
 
 import cv2
 import numpy as np
 
-from vidinpaint.core.clip import Clip
+from vidinpaint.core.clip import Clip, PixelFormat
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.window import Box, Window
+from vidinpaint.marks.placed import Marks
+from vidinpaint.masks.masks import Masks
 from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.planning.timeline import Timeline
 from vidinpaint.propagation.later_field import motion_to_later_field, moved_plane
+from vidinpaint.stages.unblend import FAINT
 from vidinpaint.video.interlacing.deinterlace import deinterlaced
 from vidinpaint.video.interlacing.fields import ALIGNED, around, second_rows
 from vidinpaint.video.pixels.colour import samples_under
@@ -27,15 +31,25 @@ SIDE = 288  # pixels of the shorter side at which it is estimated, at most
 
 @dataclass(frozen=True)
 class Deinterlace:
-    """Makes whole pictures of the first fields of a window; progressive frames are passed on as they are."""
+    """Makes whole pictures of the first fields of a window; progressive frames are passed on as they are.
+
+    So are crops with a faint mark: each of their fields shows its own background through the mark.
+    """
 
     name: ClassVar[str] = "deinterlace"
     phase: ClassVar[Phase] = "read"
 
-    def __call__(self, decoded: Clip, object_mask: np.ndarray, timeline: Timeline, window: Window) -> Clip:
-        if timeline.field_delays is None or not window.crops:
+    def __call__(
+        self, decoded: Clip, masks: Masks, timeline: Timeline, window: Window, marks: Marks | None = None
+    ) -> Clip:
+        crops, start, stop = _by_fields(window, marks), window.read_start, window.read_stop
+        if timeline.field_delays is None or not crops:
             return decoded
-        return deinterlaced(decoded, timeline.field_delays[window.read_start : window.read_stop], object_mask)
+        kept = masks.read(start, stop)
+        for crop in {*window.crops} - {*crops}:
+            kept = kept.copy()
+            kept[:, *crop.slices] = True
+        return deinterlaced(decoded, timeline.field_delays[start:stop], kept)
 
 
 @dataclass(frozen=True)
@@ -47,16 +61,24 @@ class Interlace:
     name: ClassVar[str] = "interlace"
     phase: ClassVar[Phase] = "merge"
 
-    def __call__(self, decoded: Clip, timeline: Timeline, written: np.ndarray, window: Window, pictures: Clip) -> Clip:
-        if timeline.field_delays is None or not window.crops:
+    def __call__(
+        self, decoded: Clip, timeline: Timeline, written: np.ndarray, window: Window, pictures: Clip,
+        marks: Marks | None = None,
+    ) -> Clip:  # fmt: skip
+        crops = _by_fields(window, marks)
+        if timeline.field_delays is None or not crops:
             return pictures
         delays, masks = timeline.field_delays[window.start : window.stop], written[window.owned]
         frames = decoded.cut(window.start, window.stop)
 
         def patches(t: int) -> list[_Patch]:
-            boxes = ((bounding_box(masks[t][crop.slices]), crop) for crop in window.crops)
-            masked = [box.moved(crop.x, crop.y) for box, crop in boxes if box]
-            return [one for box in masked for one in _patches(pictures, frames, t, masks[t], box, float(delays[t]))]
+            found, mask, delay = [], masks[t], float(delays[t])
+            for crop in window.crops:
+                if box := bounding_box(mask[crop.slices]):
+                    box = around(box.moved(crop.x, crop.y), ALIGNED, mask.shape)
+                    new = _moved(pictures, frames, t, mask, box, delay) if crop in crops else _planes(pictures, t, box)
+                    found += _patches(new, box, mask, frames.format)
+            return found
 
         combed = np.flatnonzero(delays).tolist()
         for t, of_frame in zip(combed, in_threads(patches, combed)):
@@ -77,33 +99,36 @@ class _Patch(NamedTuple):
     where: np.ndarray
 
 
-def _patches(pictures: Clip, frames: Clip, t: int, mask: np.ndarray, box: Box, delay: float) -> list[_Patch]:
-    """What the second field of frame t gets under a mask bool (H, W) that fills the box."""
-    format, near = frames.format, around(box, ALIGNED, mask.shape)
-    seen = around(near, round(MARGIN * len(mask)), mask.shape)
-    moved, inside = _moved(pictures, frames, t, mask, seen, delay), near.within(seen)
+def _by_fields(window: Window, marks: Marks | None) -> list[Box]:
+    """The crops in which no faint mark is un-blended."""
+    shown = marks.in_frames(window.read_start, window.read_stop) if marks else []
+    faint = [mark.box for mark in shown if mark.confidence and mark.opacity <= FAINT]
+    return [crop for crop in window.crops if not any(map(crop.overlaps, faint))]
+
+
+def _patches(planes: Sequence[np.ndarray], box: Box, mask: np.ndarray, format: PixelFormat) -> list[_Patch]:
+    """Of the colour planes of a box, for what a mask bool (H, W) marks in it."""
     return [
-        _Patch(number, format.slices(number, near), plane[format.slices(number, inside)].copy(), where)
-        for number, (plane, where) in enumerate(zip(moved, samples_under(mask, format, near)))
+        _Patch(number, format.slices(number, box), plane.copy(), where)
+        for number, (plane, where) in enumerate(zip(planes, samples_under(mask, format, box)))
     ]
+
+
+def _planes(clip: Clip, t: int, box: Box) -> list[np.ndarray]:
+    return [clip.planes[number][t][clip.format.slices(number, box)] for number in range(clip.format.colour_planes)]
 
 
 def _moved(pictures: Clip, frames: Clip, t: int, mask: np.ndarray, box: Box, delay: float) -> list[np.ndarray]:
     """The colour planes of a box of picture t at the time of the second field of its frame."""
-
-    def planes(clip: Clip, t: int) -> list[np.ndarray]:
-        return [clip.planes[number][t][clip.format.slices(number, box)] for number in range(clip.format.colour_planes)]
-
     other = t + 1 if t + 1 < len(pictures) else max(t - 1, 0)
     if other - t == abs(delay):  # film that was telecined: the next picture is of the same moment
-        return planes(pictures, other)
-    field = [_from_rows(plane, second_rows(delay)) for plane in planes(frames, t)]
-    picture, beside, later = (
-        thumbnail(one, frames.format, SIDE) for one in (planes(pictures, t), planes(pictures, other), field)
-    )
-    small_mask = cv2.resize(mask[box.slices] * np.uint8(255), picture.shape[::-1], interpolation=cv2.INTER_AREA) > 0
+        return _planes(pictures, other, box)
+    seen, format = around(box, round(MARGIN * len(mask)), mask.shape), frames.format
+    own, field = _planes(pictures, t, seen), [_from_rows(one, second_rows(delay)) for one in _planes(frames, t, seen)]
+    picture, beside, later = (thumbnail(one, format, SIDE) for one in (own, _planes(pictures, other, seen), field))
+    small_mask = cv2.resize(mask[seen.slices] * np.uint8(255), picture.shape[::-1], interpolation=cv2.INTER_AREA) > 0
     flow = motion_to_later_field(picture, beside, abs(delay) * (other - t), later, small_mask)
-    return [moved_plane(plane, flow) for plane in planes(pictures, t)]
+    return [moved_plane(plane, flow)[format.slices(number, box.within(seen))] for number, plane in enumerate(own)]
 
 
 def _from_rows(plane: np.ndarray, rows: slice) -> np.ndarray:

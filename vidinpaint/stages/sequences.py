@@ -7,6 +7,7 @@ from vidinpaint.stages.crop import CropFrames, CropMask
 from vidinpaint.stages.decode import Decode
 from vidinpaint.stages.detect import Detect
 from vidinpaint.stages.encode import Encode
+from vidinpaint.stages.interlacing import Interlace
 from vidinpaint.stages.join import JoinWindows, KeepBeginning
 from vidinpaint.stages.mask import OpenMasks, ReadMask
 from vidinpaint.stages.plan import MakePlan
@@ -33,7 +34,8 @@ JOIN_AND_WRITE: dict[str, Stage] = {
     "joined": JoinWindows(),
     "text_rims": FindTextRims(),
     "written": CollectWritten(),
-    "result": ClearRinging(),
+    "pictures": ClearRinging(),
+    "result": Interlace(),
     "segment": Encode(),
 }
-"""Per window, after the check, in pipelines that have flow."""
+"""Per window, after the check, in pipelines that have flow and `Deinterlace`."""

@@ -20,6 +20,7 @@ from vidinpaint.propagation.exposure import Levels
 from vidinpaint.video.pixels.colour import rgb_from_planes
 
 TRUSTED = 0.6  # confidence up to which a template may leave traces, so that its mark counts as opaque
+FAINT = 0.62  # opacity up to which un-blending tells more than other frames do
 
 
 @dataclass(frozen=True, eq=False)
@@ -85,7 +86,7 @@ class CropUnknown(Settings):
     """
 
     opacity: float = setting(
-        0.62, "Opacity above which marks over a moving picture are inpainted as well as un-blended.", low=0, high=1
+        FAINT, "Opacity above which marks over a moving picture are inpainted as well as un-blended.", low=0, high=1
     )
     name: ClassVar[str] = "crop_mask"
     phase: ClassVar[Phase] = "compute"

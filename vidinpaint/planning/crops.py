@@ -9,7 +9,7 @@ flow uses a pyramid and fails on smaller pictures.
 """
 
 import math
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from vidinpaint.core.window import Box
 from vidinpaint.flow.downscaling import LONGEST
@@ -30,6 +30,7 @@ def find_crops(
     reach: int = 0,
     filled: float = 1.0,
     picture: Box | None = None,
+    panes: Sequence[Box] = (),
 ) -> tuple[Box, ...]:
     """Boxes, sorted and without overlap, that hold all masks of all frames with their margins.
 
@@ -39,6 +40,7 @@ def find_crops(
     filled   share of the boxes that is masked, 0 to 1. Default: all of it
     picture  the part of the frame between black bars, with even edges. Crops end there: a mask that reaches into a bar
              gets one on each side, unless it hides all of the bar. Default: None, there are none
+    panes    the parts of the picture in a split screen, at which crops end in the same way. Default: none
 
     Edges lie on even pixels or on the edge of the frame, so that they coincide with chroma samples.
     """
@@ -46,7 +48,7 @@ def find_crops(
     fast_area = MAX_FAST_AREA if max(width, height) <= LONGEST else MAX_FAST_AREA_LARGE
     boxes = _distinct(masks)
     crops: list[Box] = []
-    for part in _parts(Box(0, 0, width, height), picture, boxes):
+    for part in _parts(Box(0, 0, width, height), picture, panes, boxes):
         own: list[Box] = []
         for box in filter(None, map(part.intersection, boxes)):
             own = _with(own, _crop_of(box, part, max(margin, min(reach, _max_reach(box, fast_area))), expansion))
@@ -65,10 +67,20 @@ def _distinct(masks: Iterable[tuple[Box, ...]]) -> list[Box]:
     return list(found)
 
 
-def _parts(frame: Box, picture: Box | None, boxes: list[Box]) -> list[Box]:
-    """The picture and each of its bars; or the whole frame, if a bar cannot be completed from itself."""
-    if not picture:
+def _parts(frame: Box, picture: Box | None, panes: Sequence[Box], boxes: list[Box]) -> list[Box]:
+    """The picture, or its panes, and each of its bars; not divided where a part cannot be completed from itself."""
+
+    def hidden(parts: Sequence[Box]) -> bool:
+        wider = {box: box.expanded(LEAST_BAR, LEAST_BAR, frame.width, frame.height) for box in boxes if parts}
+        return any(box.overlaps(part) and wider[box].intersection(part) == part for box in boxes for part in parts)
+
+    bars = _bars(frame, picture) if picture else []
+    if hidden(bars):
         return [frame]
+    return [*panes, *bars] if panes and not hidden(panes) else [picture or frame, *bars]
+
+
+def _bars(frame: Box, picture: Box) -> list[Box]:
     right, bottom = picture.x + picture.width, picture.y + picture.height
     sides = (
         (0, 0, frame.width, picture.y),
@@ -76,13 +88,7 @@ def _parts(frame: Box, picture: Box | None, boxes: list[Box]) -> list[Box]:
         (0, picture.y, picture.x, picture.height),
         (right, picture.y, frame.width - right, picture.height),
     )
-    bars = [Box(*side) for side in sides if min(side[2:])]
-
-    def hides(box: Box, bar: Box) -> bool:
-        wider = box.expanded(LEAST_BAR, LEAST_BAR, frame.width, frame.height)
-        return box.overlaps(bar) and wider.intersection(bar) == bar
-
-    return [frame] if any(hides(box, bar) for box in boxes for bar in bars) else [picture, *bars]
+    return [Box(*side) for side in sides if min(side[2:])]
 
 
 def _max_reach(box: Box, area: int) -> int:

@@ -1,7 +1,7 @@
 """`Timeline`: the time stamps and the shots of a clip, from one pass over its frames."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from fractions import Fraction
 
 import numpy as np
@@ -9,6 +9,7 @@ import numpy as np
 from vidinpaint.core.window import Box
 from vidinpaint.planning.motion import shift
 from vidinpaint.planning.shots import find_shots
+from vidinpaint.planning.split_screen import SplitScreen
 
 
 @dataclass(frozen=True, eq=False)
@@ -21,6 +22,7 @@ class Timeline:
     picture  the part of the frames between black or plain bars. Default: None, there are none
     field_delays  float32 (T,): time from the even rows of each frame to its odd ones, in frames; see `FieldDelays`.
             Default: None, no frame is interlaced
+    split_screens  the shots that are divided into panes, in order. Default: none
     """
 
     pts: np.ndarray
@@ -29,6 +31,7 @@ class Timeline:
     motion: np.ndarray
     picture: Box | None = None
     field_delays: np.ndarray | None = None
+    split_screens: tuple[SplitScreen, ...] = ()
 
     def __len__(self) -> int:
         return len(self.pts)
@@ -65,9 +68,10 @@ def joined(
 ) -> Timeline:
     """The timeline of a clip of which only some parts, half-open frame ranges, were looked at; pts: of all frames."""
     motion, delays = np.zeros((2, len(pts)), np.float32)
-    shots = []
+    shots, screens = [], []
     for timeline, (start, stop) in zip(timelines, parts):
         motion[start:stop] = timeline.motion
         delays[start:stop] = 0 if timeline.field_delays is None else timeline.field_delays
         shots += [(start + first, start + last) for first, last in timeline.shots]
-    return Timeline(pts, time_base, tuple(shots), motion, field_delays=delays if delays.any() else None)
+        screens += [replace(one, start=start + one.start, stop=start + one.stop) for one in timeline.split_screens]
+    return Timeline(pts, time_base, tuple(shots), motion, None, delays if delays.any() else None, tuple(screens))

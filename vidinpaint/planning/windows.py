@@ -17,6 +17,7 @@ from vidinpaint.core.window import Box, Window
 from vidinpaint.flow.downscaling import LARGE_CROPS, LONGEST, downscaling_steps, longest_side
 from vidinpaint.planning.crops import find_crops
 from vidinpaint.planning.spans import Span, find_spans, split_at_gaps
+from vidinpaint.planning.split_screen import SplitScreen, screen_at
 
 log = logging.getLogger(__name__)
 
@@ -48,6 +49,7 @@ class WindowSettings(Settings):
     margin: int = setting(
         64, "Surroundings of the mask in a crop, at least; more where the picture moves fast.", low=0, unit="pixels"
     )
+    panes: bool = setting(True, "Whether the pictures of a split screen are inpainted apart from each other.")
     longest: int = setting(
         0, "Longer side of a frame above which thick masks always get `blocks`, to save time; 0: only to save memory.",
         low=0, unit="pixels",
@@ -103,6 +105,7 @@ def make_windows(
     frugal: bool = False,
     are_thick: Callable[[int], bool] | None = None,
     room: MaskBoxes | None = None,
+    split_screens: Sequence[SplitScreen] = (),
 ) -> tuple[Window, ...]:
     """Windows, in order, such that each frame of the shots belongs to one of them.
 
@@ -114,11 +117,13 @@ def make_windows(
     frugal        whether to stay within `LARGE_MEMORY` where windows keep `LONG_ENOUGH` frames. Default: False
     are_thick     whether the masks of a frame may be inpainted in blocks, see `Window.block`. Default: None, none may
     room          larger boxes that crops must hold; not asked where a crop is all of the picture. Default: the masks
+    split_screens the shots that are divided into panes. Default: none
 
     The crops of a window hold all masks of its own frames; a window without masks reads no context.
     Raises MaskCoverageError where masks cover a shot completely.
     """
-    planner = _Planner(masks, width, height, frame_bytes, settings, motion, picture, frugal, are_thick, room)
+    screens = split_screens if settings.panes else ()
+    planner = _Planner(masks, width, height, frame_bytes, settings, motion, picture, frugal, are_thick, room, screens)
     windows: list[Window] = []
     for shot, (start, stop) in enumerate(shots):
         planner.check_known_pixels(start, stop)
@@ -149,6 +154,7 @@ class _Planner:
     frugal: bool
     are_thick: Callable[[int], bool] | None
     room: MaskBoxes | None
+    split_screens: Sequence[SplitScreen]
 
     @property
     def memory(self) -> float:
@@ -231,7 +237,9 @@ class _Planner:
         frames, reach = range(first, last), self._reach(first, last)
         filled = max(self._filled(masks, index) for index in frames)
         margin = max(self.settings.margin, reach // REACH)  # or no two frames would show the same
-        return find_crops(map(masks.boxes, frames), self.width, self.height, margin, reach, filled, self.picture)
+        screen = screen_at(self.split_screens, first)
+        panes = screen.panes(self.picture or Box(0, 0, self.width, self.height)) if screen else []
+        return find_crops(map(masks.boxes, frames), self.width, self.height, margin, reach, filled, self.picture, panes)
 
     def _first_clear(self, edge: int, limit: int) -> int:
         """From a window's first or last frame to the limit, the first frame without a mask, or else the limit.

@@ -22,6 +22,7 @@ from vidinpaint.masks.masks import Masks
 from vidinpaint.numerics.channels import pixels_where
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.resampling import block_means, repeated
+from vidinpaint.planning.split_screen import screen_at
 from vidinpaint.planning.timeline import Timeline
 from vidinpaint.propagation.blurriness import blurriness
 from vidinpaint.propagation.detail import with_detail
@@ -100,10 +101,12 @@ class Inpaint(UsesInpainters):
         synthesise = image_synthesis(self.method, self.options, self.detail, self.curation)
         references = None  # frames beside a subtitle have shown what can be found; a black bar must get no picture
         if lacks_much(propagated, is_thin) and not (is_subtitle or timeline.in_bar(crop)):
-            references = reference_frames
+            references, screen = reference_frames, screen_at(timeline.split_screens, window.start)
             if has_seen_all(propagated, is_thin, window, plan):
                 references, synthesise = reference_frames.only_plates(), reference_frames.synthesise
             elif nothing_lasts(propagated, own_flow, masks, crop, plan.shots[window.shot]):
+                references = reference_frames.only_plates()
+            elif screen and screen.is_reached(crop, propagated.inpainted):  # whole frames would bring the other pane
                 references = reference_frames.only_plates()
         owned = clip.cut(window.start, window.stop)
         key_frames = _KeyFrames(owned, mask[window.owned], crop, propagated.luma, references, synthesise)

@@ -85,8 +85,9 @@ class MakePlan(WindowSettings):
         frugal = self.automatic and downscaling_steps(*size, LONGEST) > 0
         thick = partial(self._are_thick, masks, info.height)
         return make_windows(
-            shots, masks, *size, frame_bytes, self, timeline.motion, timeline.picture, frugal, thick, room
-        )
+            shots, masks, *size, frame_bytes, self, timeline.motion, timeline.picture, frugal, thick, room,
+            timeline.split_screens,
+        )  # fmt: skip
 
     def _are_thick(self, masks: Masks, height: int, index: int) -> bool:
         """Whether the masks of a frame may be inpainted in blocks."""

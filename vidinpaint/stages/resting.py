@@ -10,6 +10,9 @@ from vidinpaint.core.clip import Clip
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.window import Box, Window
 from vidinpaint.numerics.resampling import repeated
+from vidinpaint.planning.split_screen import screen_at
+from vidinpaint.planning.timeline import Timeline
+from vidinpaint.propagation.divider_line import continue_divider
 from vidinpaint.propagation.full_size_luma import NO_LUMA, luma_codes
 from vidinpaint.propagation.resting import propagate_at_rest, resting_places
 from vidinpaint.video.pixels.blocks import of_each_frame
@@ -21,24 +24,40 @@ class PropagateAtRest:
     """Takes masked pixels from the same place in other frames, where camera and background rest.
 
     The canvas holds all frames that were read; what moves, or is hidden in all of them, stays unfilled. Where
-    the window is inpainted in blocks, the canvas has their luma at full size.
+    the window is inpainted in blocks, the canvas has their luma at full size. The divider of a split screen rests, too,
+    and is continued along itself.
     """
 
     name: ClassVar[str] = "propagate_at_rest"
     phase: ClassVar[Phase] = "compute"
     changes: ClassVar[str] = "compensated"
 
-    def __call__(self, clip: Clip, crop: Box, window: Window, compensated: np.ndarray, crop_mask: np.ndarray) -> Canvas:
+    def __call__(
+        self, clip: Clip, crop: Box, window: Window, timeline: Timeline, compensated: np.ndarray, crop_mask: np.ndarray
+    ) -> Canvas:
         luma = _full_size_luma(clip, crop, crop_mask, window.block) if window.block > 1 else None
         canvas = Canvas(compensated, crop_mask * np.uint8(Source.UNFILLED), luma=luma)
         if not crop_mask.any():
             return canvas
+        screen = screen_at(timeline.split_screens, window.start)
+        if screen and screen.is_divider(crop, clip.width, clip.height):
+            return _with_divider(canvas)
         resting = resting_places(compensated, crop_mask)
         if (resting & crop_mask).any():
             unknown = crop_mask.copy()
             propagate_at_rest(compensated, unknown, resting, luma)
             canvas.source[crop_mask & ~unknown] = Source.PROPAGATED
         return canvas
+
+
+def _with_divider(canvas: Canvas) -> Canvas:
+    """Changes the canvas."""
+    unknown = canvas.unfilled
+    continue_divider(canvas.pixels, unknown)
+    if canvas.luma is not None:
+        continue_divider(canvas.luma[..., None], canvas.luma == NO_LUMA)
+    canvas.source[canvas.unfilled & ~unknown] = Source.SYNTHESISED
+    return canvas
 
 
 def _full_size_luma(clip: Clip, crop: Box, masks: np.ndarray, block: int) -> np.ndarray:
@@ -60,4 +79,5 @@ class FindMoving:
     phase: ClassVar[Phase] = "compute"
 
     def __call__(self, at_rest: Canvas, crop_mask: np.ndarray) -> np.ndarray:
-        return at_rest.unfilled if at_rest.is_from(Source.PROPAGATED).any() else crop_mask  # which takes no memory
+        moving = at_rest.unfilled
+        return crop_mask if np.array_equal(moving, crop_mask) else moving  # the same array takes no more memory

@@ -16,6 +16,7 @@ from vidinpaint.masks.specs import MaskSpec
 from vidinpaint.masks.timing import frames_between
 from vidinpaint.numerics.threads import made_ahead
 from vidinpaint.planning.black_bars import BlackBars
+from vidinpaint.planning.dividers import Dividers
 from vidinpaint.planning.field_delays import FieldDelays
 from vidinpaint.planning.inset_picture import InsetPicture
 from vidinpaint.planning.timeline import Timeline, joined, make_timeline
@@ -46,19 +47,21 @@ class Scan:
         bars, inset = BlackBars(), InsetPicture()
 
         def timeline(frames: Iterator[ScannedFrame]) -> Timeline:
-            fields = self._field_delays()
+            fields, dividers = self._field_delays(), Dividers()
 
             def watched() -> Iterator[tuple[int, np.ndarray]]:
                 for scanned in made_ahead(frames, _AHEAD):
                     progress.advance(1)
                     bars.watch(scanned.pts, scanned.grey)
                     inset.watch(scanned.pts, scanned.grey)
+                    dividers.watch(scanned.rows, scanned.columns)
                     if fields:
                         fields.watch(scanned.columns)
                     yield scanned.pts, scanned.grey
 
             made = make_timeline(watched(), reader.info.time_base)
-            return replace(made, field_delays=fields.of(made.shots)) if fields else made
+            delays = fields.of(made.shots) if fields else None
+            return replace(made, field_delays=delays, split_screens=dividers.of(made.shots))
 
         def with_picture(timeline: Timeline) -> Timeline:
             def luma(pts: int) -> np.ndarray:

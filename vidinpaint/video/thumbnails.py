@@ -7,7 +7,7 @@ import numpy as np
 
 from vidinpaint.core.clip import PixelFormat
 
-COLUMNS = 32  # of a frame that are kept whole, at least
+LINES = 32  # columns, and rows, of a frame that are kept whole, at least
 
 
 @dataclass(frozen=True)
@@ -17,18 +17,23 @@ class ScannedFrame:
     pts      its time stamp
     grey     uint8 (h, w): a small image of it
     columns  uint8 (H, w): some of its columns with all their rows, in grey
+    rows     uint8 (h, W): and some of its rows
     """
 
     pts: int
     grey: np.ndarray
     columns: np.ndarray
+    rows: np.ndarray
 
     @classmethod
     def of(cls, pts: int, planes: list[np.ndarray], format: PixelFormat, side: int) -> "ScannedFrame":
         """The arguments are those of `thumbnail`."""
         plane = planes[1 if format.kind == "rgb" else 0]
-        columns = plane[:, :: max(1, plane.shape[1] // COLUMNS)] >> max(0, format.bits - 8)
-        return cls(pts, thumbnail(planes, format, side), columns.astype(np.uint8))
+        down, across = (max(1, length // LINES) for length in plane.shape)
+        columns, rows = (
+            (lines >> max(0, format.bits - 8)).astype(np.uint8) for lines in (plane[:, ::across], plane[::down])
+        )
+        return cls(pts, thumbnail(planes, format, side), columns, rows)
 
 
 def thumbnail(planes: list[np.ndarray] | tuple[np.ndarray, ...], format: PixelFormat, side: int) -> np.ndarray:

@@ -13,6 +13,7 @@ from vidinpaint.detection.json_form import from_json, to_json
 from vidinpaint.marks import json_form as marks_json
 from vidinpaint.marks.placed import Marks
 from vidinpaint.masks.fit import MaskFit
+from vidinpaint.planning.split_screen import SplitScreen
 from vidinpaint.planning.timeline import Timeline
 
 
@@ -49,6 +50,7 @@ def _timeline_json(timeline: Timeline) -> dict[str, Any]:
         "motion": timeline.motion.tolist(),  # float32 to float64 and back is exact
         "picture": timeline.picture and astuple(timeline.picture),
         "field_delays": None if timeline.field_delays is None else timeline.field_delays.tolist(),
+        "split_screens": [astuple(screen) for screen in timeline.split_screens],
     }
 
 
@@ -56,7 +58,11 @@ def _timeline(written: dict[str, Any]) -> Timeline:
     pts, motion = np.array(written["pts"], np.int64), np.array(written["motion"], np.float32)
     picture = written["picture"] and Box(*written["picture"])
     delays = np.array(written["field_delays"], np.float32) if written.get("field_delays") else None
-    return Timeline(pts, Fraction(written["time_base"]), _ranges(written["shots"]), motion, picture, delays)
+    screens = tuple(
+        SplitScreen(start, stop, tuple(columns), tuple(rows))
+        for start, stop, columns, rows in written.get("split_screens", ())
+    )
+    return Timeline(pts, Fraction(written["time_base"]), _ranges(written["shots"]), motion, picture, delays, screens)
 
 
 def _detections_json(detections: Detections) -> dict[str, Any]:

@@ -103,6 +103,15 @@ def test_a_sign_on_a_still_camera_is_left_alone_unless_asked_for() -> None:
     assert (sign.start, sign.stop) == (0, FRAMES)
 
 
+def test_a_centred_title_that_stays_is_found_if_the_picture_moves_behind_it() -> None:
+    def found(x: int, speed: int) -> list[Detection]:
+        return Text().detect(footage(blend(background(12, speed), text_layer("Wait for it", x, 60, 2), lambda _: 1.0)))
+
+    assert [(line.start, line.stop) for line in found(110, 3)] == [(0, 12)]
+    assert found(110, 0) == [], "a sign"
+    assert found(10, 3) == [], "the name of a channel"
+
+
 def test_areas_say_where_lines_count() -> None:
     clip = footage(blend(background(FRAMES, 2), LINE, shown))
     assert len(Text(area="lower", method="strokes").detect(clip)) == 1

@@ -3,7 +3,8 @@
 Text of the scene moves with the camera; text laid over it does not, while what is behind it may move. On a still camera
 motion says nothing: then text counts as laid over the scene if it appears or goes while the picture around it remains,
 if it stays across a cut, or if it is where subtitles are; and so do the other lines of the same subtitle. Text that is
-there for the whole clip is a subtitle only there: elsewhere it is a sign, a score board or the name of a channel.
+there for the whole clip counts only there, or as a centred title behind which the picture moves: elsewhere it is a
+sign, a score board or the name of a channel.
 
 Pages and screens are full of text, which also comes and goes: there only subtitles count that come or go alone.
 """
@@ -27,6 +28,7 @@ MOVED = 0.25
 camera, 0.4 and more."""
 SEEN = 0.3  # visibility from which a frame tells where the text is
 MOVES = 3.0  # times that the background varies more than the strokes, from which it moves behind them
+CORES = 0.2  # of the pixels of thin strokes: those that nothing shines through
 REMAINS = 3.0  # times that the strokes change more than the background, from which only they appear or go
 BRIEF = 0.2  # seconds, shorter than any text that can be read
 CENTRED = 0.12  # of the width, by which the middle of a subtitle lies beside that of the frame at most
@@ -63,8 +65,11 @@ def is_overlay(
     if motion(look, statistics.level, strokes, shown, visibility) > MOVED:
         return False
     placed = is_placed(look.track.box, footage)
-    if whole or (placed and not page):
-        return placed and not page
+    if placed and not page:
+        return True
+    if whole:
+        is_title = _is_centred(look.track.box, footage) and not page
+        return is_title and _moves_behind(statistics, strokes, background, CORES)
     if any(start < cut < stop for cut, _ in footage.shots):
         return True
     alone = any(continues(activity, moment) for moment in _moments_alone(statistics, strokes, background))
@@ -109,8 +114,7 @@ def seconds(footage: Footage, start: int, stop: int) -> float:
 
 def is_placed(box: Box, footage: Footage) -> bool:
     """Whether a line is where subtitles are: near the middle, low in the frame."""
-    x, y = (box.x + box.width / 2) / footage.width, (box.y + box.height / 2) / footage.height
-    return abs(x - 0.5) < CENTRED and y > LOWER
+    return _is_centred(box, footage) and (box.y + box.height / 2) / footage.height > LOWER
 
 
 def motion(look: Look, level: np.ndarray, strokes: np.ndarray, shown: tuple[int, int], visibility: np.ndarray) -> float:
@@ -133,11 +137,16 @@ def motion(look: Look, level: np.ndarray, strokes: np.ndarray, shown: tuple[int,
     return float(np.quantile(np.hypot(*moved), 0.9))
 
 
-def _moves_behind(statistics: LineStatistics, strokes: np.ndarray, background: np.ndarray) -> bool:
+def _is_centred(box: Box, footage: Footage) -> bool:
+    return abs((box.x + box.width / 2) / footage.width - 0.5) < CENTRED
+
+
+def _moves_behind(statistics: LineStatistics, strokes: np.ndarray, background: np.ndarray, share: float = 0.5) -> bool:
+    """share: of the strokes that must be steady."""
     if statistics.deviation is None:
         return False
-    steady, moving = (float(np.median(statistics.deviation[part])) for part in (strokes, background))
-    return moving > MOVES * steady + 2
+    steady, moving = np.quantile(statistics.deviation[strokes], share), np.median(statistics.deviation[background])
+    return bool(moving > MOVES * steady + 2)
 
 
 def _moments_alone(statistics: LineStatistics, strokes: np.ndarray, background: np.ndarray) -> list[int]:

@@ -18,7 +18,7 @@ EVERY, MIN_WATCHED = 3, 2  # frames between those that are looked at, and how ma
 BESIDE, RATIO, MIN_STEP = 5, 2, 4  # pixels on each side of a step; how many times and grey levels it exceeds theirs by
 STRAIGHT, STRAIGHT_IN_MIDDLE = 0.72, 0.55
 """Share of the rows that step. In the very middle a divider is likely, and so is a caption that hides a part of it."""
-MIDDLE, BORDER = 0.01, 0.1  # of the width: how far the middle reaches, and the borders in which nothing is looked for
+MIDDLE, BORDER = 0.015, 0.1  # of the width: how far the middle reaches, and the borders in which nothing is looked for
 LASTING = 0.9  # share of the frames of a shot that show a divider
 MOST = 3  # dividers in one direction; more are a table, or a fence
 

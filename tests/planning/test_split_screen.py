@@ -1,0 +1,85 @@
+"""The dividers of a split screen are found to the pixel, and its panes are inpainted apart."""
+
+from fractions import Fraction
+
+import numpy as np
+import pytest
+
+import vidinpaint
+from tests.planning.test_black_bars import GREY
+from tests.scenes import box_masks, pan
+from vidinpaint.core.window import Box
+from vidinpaint.execution.jobs.plan_file import known_values, read_values
+from vidinpaint.planning.crops import find_crops
+from vidinpaint.planning.dividers import Dividers
+from vidinpaint.planning.split_screen import SplitScreen
+from vidinpaint.planning.timeline import Timeline, joined
+from vidinpaint.video.thumbnails import ScannedFrame
+
+T, H, W = 9, 96, 200
+DARK, BRIGHT = ((level + 60 * pan(T, H, W, dx, seed=level)).astype(np.uint8) for level, dx in ((20, 3), (140, -2)))
+
+
+def _divided(column: int, line: int = 0) -> np.ndarray:
+    frames = np.concatenate([DARK[:, :, :column], BRIGHT[:, :, column:]], 2)
+    frames[:, :, column : column + line] = 255
+    return frames
+
+
+def _found(frames: np.ndarray, *shots: tuple[int, int]) -> tuple[SplitScreen, ...]:
+    dividers = Dividers()
+    for frame in frames:
+        scanned = ScannedFrame.of(0, [frame[..., 1]], GREY, 72)
+        dividers.watch(scanned.rows, scanned.columns)
+    return dividers.of(shots or [(0, len(frames))])
+
+
+@pytest.mark.parametrize(("column", "line", "expected"), [(100, 0, (100,)), (67, 0, (66, 68)), (99, 3, (98, 102))])
+def test_a_seam_or_a_line_is_found_in_both_directions(column: int, line: int, expected: tuple[int, ...]) -> None:
+    assert _found(_divided(column, line)) == (SplitScreen(0, T, expected, ()),)
+    assert _found(_divided(column, line).swapaxes(1, 2)) == (SplitScreen(0, T, (), expected),)
+
+
+def test_only_the_shots_that_are_divided() -> None:
+    assert _found(np.concatenate([DARK, _divided(100)]), (0, T), (T, 2 * T)) == (SplitScreen(T, 2 * T, (100,), ()),)
+
+
+def test_an_edge_that_moves_or_that_somebody_stands_before_is_no_divider() -> None:
+    assert not _found(np.stack([_divided(90 + t)[t] for t in range(T)]))
+    door = _divided(60)
+    door[:, 60:, 40:80] = DARK[:, 60:, 40:80]
+    assert not _found(door)
+
+
+def test_a_caption_may_hide_a_part_of_a_divider_in_the_middle() -> None:
+    frames = _divided(100)
+    frames[:, 60:, 80:120] = 128
+    assert _found(frames)
+
+
+def test_the_edge_of_a_bar_divides_nothing() -> None:
+    panes = SplitScreen(0, T, (30, 100), ()).panes(Box(28, 0, 144, H))
+    assert panes == [Box(28, 0, 72, H), Box(100, 0, 72, H)]
+
+
+def test_crops_end_at_a_divider_unless_a_mask_hides_all_of_it() -> None:
+    panes = SplitScreen(0, T, (98, 102), ()).panes(Box(0, 0, W, H))
+    assert find_crops([(Box(80, 30, 40, 20),)], W, H, 64, panes=panes) == tuple(panes)
+    assert find_crops([(Box(20, 30, 40, 20),)], W, H, 64, panes=panes) == (panes[0],)
+    assert len(find_crops([(Box(80, 0, 40, H),)], W, H, 64, panes=panes)) == 1
+
+
+def test_parts_of_a_timeline_and_its_file_keep_the_dividers() -> None:
+    part = Timeline(np.arange(T), Fraction(1), ((0, T),), np.zeros(T), split_screens=(SplitScreen(0, T, (98,), (4,)),))
+    whole = joined([part], [(5, 5 + T)], np.arange(20), Fraction(1))
+    read = read_values(known_values({"timeline": whole}))["timeline"]
+    assert read.split_screens == (SplitScreen(5, 5 + T, (98,), (4,)),)
+
+
+@pytest.mark.parametrize("settings", [[], ["plan.length=5", "plan.context=1"], ["plan.longest=100"]])
+def test_the_line_stays_straight_and_no_pane_runs_into_the_other(settings: list[str]) -> None:
+    truth, masks = _divided(98, 4), box_masks(T, H, W, (70, 30, 60, 30))
+    result = vidinpaint.inpaint(truth * ~masks[..., None], masks, grow=0, settings=settings)
+    assert result[:, :, 98:102].min() >= 250
+    assert result[:, :, :98].max() < 100
+    assert 120 < result[:, :, 102:].min() <= result[:, :, 102:].max() < 220

@@ -4,8 +4,11 @@ A pyramid must find the camera's motion first, on its coarsest level. On a small
 grain, it can miss it, and finer levels cannot correct that; on a repeating pattern it can find another motion, the same
 in both directions. So where the two directions disagree beside the masks, or the camera seems to jump, the second
 frame is shifted by the camera motion of the neighbouring pairs, in whole pixels (which does not blur), and the
-remaining motion is estimated. The flow with the lower cost is used.
+remaining motion is estimated; and again by the `jump` between the two, if that is another. The flow with the lowest
+cost is used.
 """
+
+from collections.abc import Mapping
 
 import numpy as np
 
@@ -13,6 +16,7 @@ from vidinpaint.flow.consistency import forward_backward_error
 from vidinpaint.flow.interface import FlowMethod
 from vidinpaint.flow.unreliable_flow import NEAR
 from vidinpaint.numerics.channels import channel_mean
+from vidinpaint.numerics.jump import SMALL, jump
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.median import median
 from vidinpaint.numerics.morphology import dilate
@@ -23,6 +27,7 @@ MAX_DISAGREEING = 0.4  # share of the known pixels around the masks on which the
 AROUND = 24  # pixels from the masks
 MIN_JUMP, MIN_JUMP_SHARE = 2.0, 0.5  # pixels per frame, and share of the camera's motion, that count as a jump
 MIN_MOTION = 1.0  # pixels per frame that the camera must move to be compensated
+MIN_PEAK = 9.0  # see `jump`; one that is wrong only costs time
 MAX_COST_RATIO = 0.95  # largest ratio of the new flow's cost to the old one's at which the new flow is used
 MAX_DIFFERENCE = 25.0  # grey levels: limit of a pixel's cost, and its cost where the two directions disagree
 NEIGHBOURS = 2  # pairs before and after from which the camera's motion is taken
@@ -43,26 +48,44 @@ def compensate_camera(
     agreed = known[:-1] & (forward_backward_error(forward, backward, every=GRID) <= 1)
     disagreeing = _share(~agreed, known[:-1] & dilate(masks[:-1], AROUND)[:, ::GRID, ::GRID])
     own, camera = _camera(forward[:, ::GRID, ::GRID], agreed)
-    jump = np.abs(own - camera).max(1) > np.maximum(MIN_JUMP, MIN_JUMP_SHARE * np.abs(camera).max(1))
-    doubtful = ((disagreeing > MAX_DISAGREEING) | jump) & known[:-1].any((1, 2))
-    pairs = np.flatnonzero(doubtful & (np.abs(camera).max(1) > MIN_MOTION))
-    if not len(pairs):
-        return
-    twice = [(pair + later, later * camera[pair]) for pair in pairs for later in (0, 1)]
-    moved, moved_masks = (
-        stacked(lambda one: _shifted(*one), ((each[t], shift) for t, shift in twice)) for each in (frames, masks)
-    )
+    sudden = np.abs(own - camera).max(1) > np.maximum(MIN_JUMP, MIN_JUMP_SHARE * np.abs(camera).max(1))
+    doubtful = ((disagreeing > MAX_DISAGREEING) | sudden) & known[:-1].any((1, 2))
+    doubted = np.flatnonzero(doubtful).tolist()
+    jumps = in_threads(lambda pair: _jump(frames[pair : pair + 2], masks[pair : pair + 2]), doubted)
+    usual = {pair: camera[pair] for pair in doubted if np.abs(camera[pair]).max() > MIN_MOTION}
+    unusual = {
+        pair: shift
+        for pair, shift in zip(doubted, jumps)
+        if shift.any() and min(np.abs(shift - tried[pair]).max() for tried in (own, camera)) > SMALL
+    }
+    for shifts in filter(None, (usual, unusual)):
+        _try_shifts(method, frames, masks, known, forward, backward, shifts)
+
+
+def _try_shifts(
+    method: FlowMethod, frames: np.ndarray, masks: np.ndarray, known: np.ndarray, forward: np.ndarray,
+    backward: np.ndarray, shifts: Mapping[int, np.ndarray],
+) -> None:  # fmt: skip
+    """Estimate some pairs again, from a shift int64 (2,) of each; known: bool, of the samples of all frames."""
+    twice = [(pair + later, later * shift) for pair, shift in shifts.items() for later in (0, 1)]
+    moved = stacked(lambda one: _shifted(frames[one[0]], one[1]), twice)
+    moved_masks = np.stack([_shifted(masks[t], shift) | _outside(masks.shape[1:], shift) for t, shift in twice])
     aheads, behinds = method.estimate_around(moved, moved_masks, np.arange(len(moved) - 1) % 2 == 0)
 
     def choose(pair: int, ahead: np.ndarray, behind: np.ndarray) -> None:
-        shift = camera[pair].astype(np.float32)
-        ahead, behind = ahead + shift, _shifted(behind, -camera[pair]) - shift
-        agreed_now = known[pair] & (forward_backward_error(ahead[None], behind[None], every=GRID)[0] <= 1)
+        shift = shifts[pair].astype(np.float32)
+        ahead, behind = ahead + shift, _shifted(behind, -shifts[pair]) - shift
         two = frames[pair], push_pull(frames[pair + 1], ~masks[pair + 1]), known[pair]
-        if _cost(*two, ahead, agreed_now) < MAX_COST_RATIO * _cost(*two, forward[pair], agreed[pair]):
+        if _cost(*two, ahead, behind) < MAX_COST_RATIO * _cost(*two, forward[pair], backward[pair]):
             forward[pair], backward[pair] = ahead, behind
 
-    in_threads(lambda one: choose(*one), zip(pairs.tolist(), aheads[::2], behinds[::2]))
+    in_threads(lambda one: choose(*one), zip(shifts, aheads[::2], behinds[::2]))
+
+
+def _jump(frames: np.ndarray, masks: np.ndarray) -> np.ndarray:
+    """The `jump` between two frames, without what their masks hide."""
+    first, second = (push_pull(channel_mean(frame)[..., None], ~mask)[..., 0] for frame, mask in zip(frames, masks))
+    return jump(first, second, MIN_PEAK)
 
 
 def _share(chosen: np.ndarray, known: np.ndarray) -> np.ndarray:
@@ -70,8 +93,9 @@ def _share(chosen: np.ndarray, known: np.ndarray) -> np.ndarray:
     return np.asarray((chosen & known).sum((1, 2)) / np.maximum(known.sum((1, 2)), 1))
 
 
-def _cost(first: np.ndarray, second: np.ndarray, known: np.ndarray, flow: np.ndarray, agreed: np.ndarray) -> float:
-    """Mean difference in grey levels along the flow over the known samples; known and agreed are of the samples."""
+def _cost(first: np.ndarray, second: np.ndarray, known: np.ndarray, flow: np.ndarray, back: np.ndarray) -> float:
+    """Mean difference in grey levels along the flow over the known samples; back: the flow in the other direction."""
+    agreed = forward_backward_error(flow[None], back[None], every=GRID)[0] <= 1
     difference = np.minimum(channel_mean(np.abs(warped(second, flow) - first))[::GRID, ::GRID] * 255, MAX_DIFFERENCE)
     return float(np.where(agreed, difference, MAX_DIFFERENCE)[known].mean())
 
@@ -100,3 +124,9 @@ def _shifted(picture: np.ndarray, shift: np.ndarray) -> np.ndarray:
     rows = np.clip(np.arange(height) + shift[1], 0, height - 1)
     columns = np.clip(np.arange(width) + shift[0], 0, width - 1)
     return np.asarray(picture.take(rows, 0).take(columns, 1)) if shift.any() else picture
+
+
+def _outside(shape: tuple[int, ...], shift: np.ndarray) -> np.ndarray:
+    """bool (H, W): the pixels that `_shifted` only repeats."""
+    rows, columns = (np.arange(side) + by for side, by in zip(shape, shift[::-1]))
+    return np.asarray(((rows < 0) | (rows >= shape[0]))[:, None] | (columns < 0) | (columns >= shape[1]))

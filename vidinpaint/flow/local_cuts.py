@@ -27,6 +27,7 @@ QUIET = 2  # pairs of frames before and after a cut in which a block does not ch
 SIGMA, MIN_SHARE = 6.0, 0.6  # blocks over which the changed ones are counted, and their share in a cut
 MIN_SHARE_BESIDE = 0.15  # up to which a cut goes on: in its corners, and under masks that lie across its edge
 MAX_SPEED = 12  # pixels per frame of the camera; where it is faster, flow fails now and then, and that is no cut
+MOST = 0.5  # share of consistent flow from which one fast step is the jump of a page, whose new lines are no cut
 MAX_CORRELATION = 0.85  # of the grey levels before and after a cut
 
 
@@ -71,7 +72,8 @@ def with_local_cuts(flow: FlowPair, frames: np.ndarray, masks: np.ndarray) -> Fl
 
     def cut(t: int) -> np.ndarray:
         close = slice(max(0, t - QUIET), t + QUIET + 1)
-        if np.median(speeds[close]) > MAX_SPEED:
+        is_scrolled = speeds[t] > MAX_SPEED and np.mean(flow.forward_error[t] <= 1) > MOST
+        if is_scrolled or np.median(speeds[close]) > MAX_SPEED:
             return np.zeros_like(pairs[t].changed)
         return pairs[t].replaced(np.sum([pair.changed for pair in pairs[close]], 0) == 1)
 

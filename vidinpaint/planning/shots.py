@@ -17,6 +17,7 @@ from itertools import pairwise
 
 import numpy as np
 
+from vidinpaint.numerics.jump import jump
 from vidinpaint.planning.common_part import have_common_part
 from vidinpaint.planning.compared_pictures import compared_pictures
 from vidinpaint.planning.difference import far_difference, picture_difference
@@ -24,7 +25,8 @@ from vidinpaint.planning.dissolves import DissolveDetector
 
 CERTAIN_CUT = 0.5  # step
 POSSIBLE_CUT = 0.4  # step
-VIOLENT_MOTION = 0.25  # the step of pictures that differ more, but `have_common_part`
+VIOLENT_MOTION = 0.25  # the step of pictures that differ more, but `have_common_part` or are the same after a `jump`
+MIN_PEAK = 20.0  # of such a jump; pages that are scrolled have 30 and more
 CUT_RATIO = 3.0  # of a possible cut to the median step of its neighbours
 NEIGHBOURS = 3  # frames on each side
 MAX_FLASH = 2  # frames
@@ -58,7 +60,9 @@ class ShotDetector:
     def feed(self, grey: np.ndarray) -> None:
         """The next frame: uint8 (h, w), about 72 pixels on the shorter side."""
         pictures = compared_pictures([self._recent[-1] if self._recent else grey, grey])
-        self._steps.append(_step(*pictures))
+        step = _step(*pictures)
+        is_scrolled = step >= POSSIBLE_CUT and jump(self._recent[-1], grey, MIN_PEAK).any()
+        self._steps.append(VIOLENT_MOTION if is_scrolled else step)
         self._contrasts.append(float(pictures[1].std()))
         self._recent.append(grey)
         self._find_flash()

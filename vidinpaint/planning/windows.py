@@ -255,10 +255,14 @@ class _Planner:
         return min(1.0, masks.share(index) * self.width * self.height / max(area, 1))
 
     def _reach(self, first: int, last: int) -> int:
-        """Pixels that the camera moves in REACH frames at its highest speeds in the window (90 % quantile)."""
+        """Pixels that the camera moves in REACH frames at its highest speeds in the window (90 % quantile).
+
+        At least twice its largest jump, such as that of a page that is scrolled now and then.
+        """
         if self.motion is None or last - first < 2:
             return 0
-        return round(REACH * float(np.quantile(self.motion[first + 1 : last], 0.9)) * self.height)
+        shifts = self.motion[first + 1 : last]
+        return round(max(REACH * float(np.quantile(shifts, 0.9)), 2 * float(shifts.max())) * self.height)
 
     def _bytes(self, window: Window) -> int:
         return window_bytes(window, self.frame_bytes, self.width, self.height)

@@ -102,11 +102,10 @@ class Inpaint(UsesInpainters):
         references = None  # frames beside a subtitle have shown what can be found; a black bar must get no picture
         if lacks_much(propagated, is_thin) and not (is_subtitle or timeline.in_bar(crop)):
             references, screen = reference_frames, screen_at(timeline.split_screens, window.start)
+            at_divider = screen and screen.is_reached(crop, propagated.inpainted)  # they would bring the other pane
             if has_seen_all(propagated, is_thin, window, plan):
                 references, synthesise = reference_frames.only_plates(), reference_frames.synthesise
-            elif nothing_lasts(propagated, own_flow, masks, crop, plan.shots[window.shot]):
-                references = reference_frames.only_plates()
-            elif screen and screen.is_reached(crop, propagated.inpainted):  # whole frames would bring the other pane
+            elif at_divider or nothing_lasts(propagated, own_flow, masks, crop, plan.shots[window.shot]):
                 references = reference_frames.only_plates()
         owned = clip.cut(window.start, window.stop)
         key_frames = _KeyFrames(owned, mask[window.owned], crop, propagated.luma, references, synthesise)

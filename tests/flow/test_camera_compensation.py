@@ -74,4 +74,4 @@ def test_good_flow_and_still_cameras_are_left_alone() -> None:
     backward[:, ::4] = 0  # as grain does on plain ground
     compensate_camera(Never(), FRAMES, MASKS, forward, backward)
     still = np.zeros((7, 60, 90, 2), np.float32)
-    compensate_camera(Never(), FRAMES, MASKS, still, still + np.float32(3))
+    compensate_camera(Never(), FRAMES[[0] * 8], MASKS, still, still + np.float32(3))

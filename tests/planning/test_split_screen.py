@@ -47,23 +47,33 @@ def test_only_the_shots_that_are_divided() -> None:
 def test_an_edge_that_moves_or_that_somebody_stands_before_is_no_divider() -> None:
     assert not _found(np.stack([_divided(90 + t)[t] for t in range(T)]))
     door = _divided(60)
-    door[:, 60:, 40:80] = DARK[:, 60:, 40:80]
+    door[:, 30:66, 40:80] = DARK[:, 30:66, 40:80]
     assert not _found(door)
 
 
 def test_a_caption_may_hide_a_part_of_a_divider_in_the_middle() -> None:
     frames = _divided(100)
-    frames[:, 60:, 80:120] = 128
+    frames[:, 30:66, 80:120] = 128
     assert _found(frames)
 
 
+def test_the_edges_of_a_panel_that_is_removed_divide_nothing() -> None:
+    frames = DARK.copy()
+    frames[:, 60:80, 20:180] = 255
+    assert not _found(frames)
+    frames[:, 60:80] = 255
+    (screen,), whole = _found(frames), Box(0, 0, W, H)
+    assert screen.panes(whole, [Box(0, 60, W, 20)]) == [whole]
+    assert len(screen.panes(whole, [Box(50, 62, 100, 16)])) == 3, "only the words on it"
+
+
 def test_the_edge_of_a_bar_divides_nothing() -> None:
-    panes = SplitScreen(0, T, (30, 100), ()).panes(Box(28, 0, 144, H))
+    panes = SplitScreen(0, T, (30, 100), ()).panes(Box(28, 0, 144, H), [])
     assert panes == [Box(28, 0, 72, H), Box(100, 0, 72, H)]
 
 
 def test_crops_end_at_a_divider_unless_a_mask_hides_all_of_it() -> None:
-    panes = SplitScreen(0, T, (98, 102), ()).panes(Box(0, 0, W, H))
+    panes = SplitScreen(0, T, (98, 102), ()).panes(Box(0, 0, W, H), [])
     assert find_crops([(Box(80, 30, 40, 20),)], W, H, 64, panes=panes) == tuple(panes)
     assert find_crops([(Box(20, 30, 40, 20),)], W, H, 64, panes=panes) == (panes[0],)
     assert len(find_crops([(Box(80, 0, 40, H),)], W, H, 64, panes=panes)) == 1

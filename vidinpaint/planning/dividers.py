@@ -19,6 +19,7 @@ BESIDE, RATIO, MIN_STEP = 5, 2, 4  # pixels on each side of a step; how many tim
 STRAIGHT, STRAIGHT_IN_MIDDLE = 0.72, 0.55
 """Share of the rows that step. In the very middle a divider is likely, and so is a caption that hides a part of it."""
 MIDDLE, BORDER = 0.015, 0.1  # of the width: how far the middle reaches, and the borders in which nothing is looked for
+END = 4  # rows at each end of which half must step: the edge of a wide panel, which may be what is removed, ends sooner
 LASTING = 0.9  # share of the frames of a shot that show a divider
 MOST = 3  # dividers in one direction; more are a table, or a fence
 
@@ -47,18 +48,19 @@ class Dividers:
 
 
 def _straight_edges(rows: np.ndarray) -> tuple[int, ...]:
-    """The columns before which most rows uint8 (h, W) step."""
+    """The columns before which most rows uint8 (h, W) step, from the first ones to the last."""
     width = rows.shape[1]
     if width * BORDER < BESIDE:
         return ()
     steps = cv2.absdiff(rows[:, 1:], rows[:, :-1]).astype(np.float32)
     means, away = cv2.blur(steps, (BESIDE, 1)), BESIDE - 1
     calmer_side = np.minimum(means[:, : -2 * away], means[:, 2 * away :])  # on the other, a line may end
-    shares = (steps[:, away:-away] > RATIO * calmer_side + MIN_STEP).mean(0)
+    stepping = steps[:, away:-away] > RATIO * calmer_side + MIN_STEP
+    goes_through = (stepping[:END].mean(0) >= 0.5) & (stepping[-END:].mean(0) >= 0.5)
     columns = np.arange(1 + away, width - away)
     from_middle = np.abs(columns / width - 0.5)
-    is_straight = shares > np.where(from_middle < MIDDLE, STRAIGHT_IN_MIDDLE, STRAIGHT)
-    return tuple(columns[is_straight & (from_middle < 0.5 - BORDER)].tolist())
+    is_straight = stepping.mean(0) > np.where(from_middle < MIDDLE, STRAIGHT_IN_MIDDLE, STRAIGHT)
+    return tuple(columns[is_straight & goes_through & (from_middle < 0.5 - BORDER)].tolist())
 
 
 def _dividers(edges: Sequence[tuple[int, ...]], length: int) -> tuple[int, ...]:

@@ -4,7 +4,7 @@ Each pane has its own camera, and nothing passes from one into another. Crops th
 do at black bars; otherwise one picture bleeds into the next, and drags the line between them along.
 """
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from itertools import pairwise
 
@@ -13,6 +13,7 @@ import numpy as np
 from vidinpaint.core.window import Box
 
 THIN = 0.025  # of the width or height of the frame: a pane up to that is the line between two others
+ALONG, NEAR = 0.8, 8  # share of a divider, and pixels from it, of a mask that runs along it
 
 
 @dataclass(frozen=True)
@@ -28,9 +29,15 @@ class SplitScreen:
     columns: tuple[int, ...]
     rows: tuple[int, ...]
 
-    def panes(self, picture: Box) -> list[Box]:
-        """The parts of a picture, which is the frame without its bars."""
-        across, down = _parts(self.columns, picture.x, picture.width), _parts(self.rows, picture.y, picture.height)
+    def panes(self, picture: Box, masks: Collection[Box]) -> list[Box]:
+        """The parts of a picture, which is the frame without its bars.
+
+        masks  their boxes. An edge along which one of them runs belongs to what is removed, and divides nothing
+        """
+        tall = [(box.x, box.width) for box in masks if box.height > ALONG * picture.height]
+        wide = [(box.y, box.height) for box in masks if box.width > ALONG * picture.width]
+        across = _parts(_beside(self.columns, tall), picture.x, picture.width)
+        down = _parts(_beside(self.rows, wide), picture.y, picture.height)
         return [Box(left, top, right - left, bottom - top) for top, bottom in down for left, right in across]
 
     def is_divider(self, crop: Box, width: int, height: int) -> bool:
@@ -57,7 +64,12 @@ def _is_thin(dividers: tuple[int, ...], first: int, thickness: int, length: int)
     return (first, first + thickness) in pairwise(dividers) and thickness <= THIN * length + 2  # ends were made even
 
 
-def _parts(dividers: tuple[int, ...], first: int, length: int) -> list[tuple[int, int]]:
+def _beside(dividers: tuple[int, ...], masks: list[tuple[int, int]]) -> list[int]:
+    """Those that no mask, given by its first pixel and its thickness, comes `NEAR`."""
+    return [one for one in dividers if not any(-NEAR <= one - first <= size + NEAR for first, size in masks)]
+
+
+def _parts(dividers: list[int], first: int, length: int) -> list[tuple[int, int]]:
     """Half-open ranges; the edge of a bar looks like a divider, and is none."""
     inside = (each for each in dividers if THIN < (each - first) / length < 1 - THIN)
     return [*pairwise((first, *inside, first + length))]

@@ -7,6 +7,7 @@ crops is limited, so that the memory of a run does not depend on the length of t
 import logging
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from itertools import chain
 from typing import Protocol
 
 import numpy as np
@@ -237,9 +238,9 @@ class _Planner:
         frames, reach = range(first, last), self._reach(first, last)
         filled = max(self._filled(masks, index) for index in frames)
         margin = max(self.settings.margin, reach // REACH)  # or no two frames would show the same
-        screen = screen_at(self.split_screens, first)
-        panes = screen.panes(self.picture or Box(0, 0, self.width, self.height)) if screen else []
-        return find_crops(map(masks.boxes, frames), self.width, self.height, margin, reach, filled, self.picture, panes)
+        boxes, screen = list(map(masks.boxes, frames)), screen_at(self.split_screens, first)
+        panes = screen.panes(self.picture or Box(0, 0, self.width, self.height), {*chain(*boxes)}) if screen else []
+        return find_crops(boxes, self.width, self.height, margin, reach, filled, self.picture, panes)
 
     def _first_clear(self, edge: int, limit: int) -> int:
         """From a window's first or last frame to the limit, the first frame without a mask, or else the limit.

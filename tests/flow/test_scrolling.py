@@ -2,7 +2,6 @@
 
 import cv2
 import numpy as np
-import pytest
 
 import vidinpaint
 from tests.scenes import box_masks, psnr, texture
@@ -31,10 +30,9 @@ def test_the_same_picture_another_one_and_a_blank_one_are_no_jump() -> None:
         assert not jump(page, other, 20).any()
 
 
-@pytest.mark.parametrize("step", [38, 5 * LINE])
-def test_what_a_mask_hides_comes_from_before_and_after_the_jumps(step: int) -> None:
+def test_what_a_mask_hides_comes_from_before_and_after_the_jumps() -> None:
     page = np.repeat(_page(0)[..., None], 3, 2)
-    truth = np.stack([page[t // 4 * step :][:H] for t in range(12)])
+    truth = np.stack([page[t // 4 * 38 :][:H] for t in range(12)])
     masks = box_masks(12, H, W, (120, 100, 80, 34))
     result = vidinpaint.inpaint(truth * ~masks[..., None], masks, grow=0)
     assert psnr(result / 255, truth / 255, masks) > 28

@@ -51,6 +51,12 @@ def test_an_edge_that_moves_or_that_somebody_stands_before_is_no_divider() -> No
     assert not _found(door)
 
 
+def test_a_faint_line_on_a_screen_is_no_divider() -> None:
+    frames = np.full_like(DARK, 250)
+    frames[:, :, 100] = 232
+    assert not _found(frames)
+
+
 def test_a_caption_may_hide_a_part_of_a_divider_in_the_middle() -> None:
     frames = _divided(100)
     frames[:, 30:66, 80:120] = 128

@@ -2,7 +2,7 @@
 
 Along a divider, nearly every row steps from one pixel to the next by more than it does beside them, and that at the
 same place in all frames of a shot. Of 450 split screens made from real clips, 95 % have such a step in four rows of
-five; the straightest edge of a scene, in 43 clips, has it in two of three.
+five; the straightest edge of a scene had it in two of three.
 """
 
 from collections import Counter
@@ -20,6 +20,9 @@ STRAIGHT, STRAIGHT_IN_MIDDLE = 0.72, 0.55
 """Share of the rows that step. In the very middle a divider is likely, and so is a caption that hides a part of it."""
 MIDDLE, BORDER = 0.015, 0.1  # of the width: how far the middle reaches, and the borders in which nothing is looked for
 END = 4  # rows at each end of which half must step: the edge of a wide panel, which may be what is removed, ends sooner
+FAINT = 26
+"""Grey levels between the pixels around an edge, in the median. Fainter lines frame the parts of a screen, which have
+margins of their own, and lost 5 dB when they were inpainted apart."""
 LASTING = 0.9  # share of the frames of a shot that show a divider
 MOST = 3  # dividers in one direction; more are a table, or a fence
 
@@ -60,7 +63,8 @@ def _straight_edges(rows: np.ndarray) -> tuple[int, ...]:
     columns = np.arange(1 + away, width - away)
     from_middle = np.abs(columns / width - 0.5)
     is_straight = stepping.mean(0) > np.where(from_middle < MIDDLE, STRAIGHT_IN_MIDDLE, STRAIGHT)
-    return tuple(columns[is_straight & goes_through & (from_middle < 0.5 - BORDER)].tolist())
+    edges = columns[is_straight & goes_through & (from_middle < 0.5 - BORDER)].tolist()
+    return tuple(edge for edge in edges if np.median(np.ptp(rows[:, edge - 2 : edge + 2], 1)) >= FAINT)
 
 
 def _dividers(edges: Sequence[tuple[int, ...]], length: int) -> tuple[int, ...]:

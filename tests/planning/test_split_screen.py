@@ -40,6 +40,12 @@ def test_a_seam_or_a_line_is_found_in_both_directions(column: int, line: int, ex
     assert _found(_divided(column, line).swapaxes(1, 2)) == (SplitScreen(0, T, (), expected),)
 
 
+def test_a_line_keeps_the_side_that_is_like_its_pane_for_half_of_its_length() -> None:
+    frames = _divided(60, 4)
+    frames[:, : H // 2, 64:90] = 255
+    assert _found(frames) == (SplitScreen(0, T, (60, 64), ()),)
+
+
 def test_only_the_shots_that_are_divided() -> None:
     assert _found(np.concatenate([DARK, _divided(100)]), (0, T), (T, 2 * T)) == (SplitScreen(T, 2 * T, (100,), ()),)
 

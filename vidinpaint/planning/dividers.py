@@ -18,6 +18,7 @@ EVERY, MIN_WATCHED = 3, 2  # frames between those that are looked at, and how ma
 BESIDE, RATIO, MIN_STEP = 5, 2, 4  # pixels on each side of a step; how many times and grey levels it exceeds theirs by
 STRAIGHT, STRAIGHT_IN_MIDDLE = 0.72, 0.55
 """Share of the rows that step. In the very middle a divider is likely, and so is a caption that hides a part of it."""
+OTHER_SIDE = 0.38  # the same for the other side of a line, which may have nearly the colour of its pane
 MIDDLE, BORDER = 0.015, 0.1  # of the width: how far the middle reaches, and the borders in which nothing is looked for
 END = 4  # rows at each end of which half must step: the edge of a wide panel, which may be what is removed, ends sooner
 FAINT = 26
@@ -51,20 +52,26 @@ class Dividers:
 
 
 def _straight_edges(rows: np.ndarray) -> tuple[int, ...]:
-    """The columns before which most rows uint8 (h, W) step, from the first ones to the last."""
+    """The columns before which most rows uint8 (h, W) step, from the first ones to the last; and weaker ones beside."""
     width = rows.shape[1]
     if width * BORDER < BESIDE:
         return ()
+    stepping = _stepping(rows)
+    shares, from_middle = stepping.mean(0), np.abs(np.arange(width) / width - 0.5)
+    is_straight = shares > np.where(from_middle < MIDDLE, STRAIGHT_IN_MIDDLE, STRAIGHT)
+    goes_through = (stepping[:END].mean(0) >= 0.5) & (stepping[-END:].mean(0) >= 0.5)
+    edges = np.flatnonzero(is_straight & goes_through & (from_middle < 0.5 - BORDER)).tolist()
+    clear = [edge for edge in edges if np.median(np.ptp(rows[:, edge - 2 : edge + 2], 1)) >= FAINT]
+    weak = np.flatnonzero(shares > OTHER_SIDE).tolist()
+    return tuple(edge for edge in weak if any(abs(edge - other) <= THIN * width for other in clear))
+
+
+def _stepping(rows: np.ndarray) -> np.ndarray:
+    """bool (h, W): the pixels that differ from the one before by much more than those on one side of them do."""
     steps = cv2.absdiff(rows[:, 1:], rows[:, :-1]).astype(np.float32)
     means, away = cv2.blur(steps, (BESIDE, 1)), BESIDE - 1
     calmer_side = np.minimum(means[:, : -2 * away], means[:, 2 * away :])  # on the other, a line may end
-    stepping = steps[:, away:-away] > RATIO * calmer_side + MIN_STEP
-    goes_through = (stepping[:END].mean(0) >= 0.5) & (stepping[-END:].mean(0) >= 0.5)
-    columns = np.arange(1 + away, width - away)
-    from_middle = np.abs(columns / width - 0.5)
-    is_straight = stepping.mean(0) > np.where(from_middle < MIDDLE, STRAIGHT_IN_MIDDLE, STRAIGHT)
-    edges = columns[is_straight & goes_through & (from_middle < 0.5 - BORDER)].tolist()
-    return tuple(edge for edge in edges if np.median(np.ptp(rows[:, edge - 2 : edge + 2], 1)) >= FAINT)
+    return np.pad(steps[:, away:-away] > RATIO * calmer_side + MIN_STEP, ((0, 0), (1 + away, away)))
 
 
 def _dividers(edges: Sequence[tuple[int, ...]], length: int) -> tuple[int, ...]:

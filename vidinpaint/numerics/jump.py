@@ -14,8 +14,8 @@ DETAIL = 9, 9  # pixels; what is coarser is left out, or the edges of the pictur
 def jump(first: np.ndarray, second: np.ndarray, min_peak: float) -> np.ndarray:
     """int64 (2,): the clearest large shift (dx, dy) from one grey picture (h, w) to another, within half of its sides.
 
-    min_peak  of their correlation, in its standard deviations; with less, the shift is zero. Unrelated pictures reach
-              about 5, unrelated pages of text 12
+    min_peak  of their correlation, in its standard deviations; with less, the shift is zero. Unrelated pages of text
+              have about 6, and up to 12
     """
     if min(first.shape) <= 4 * SMALL:
         return np.zeros(2, np.int64)

@@ -70,14 +70,14 @@ def _distinct(masks: Iterable[tuple[Box, ...]]) -> list[Box]:
 def _parts(frame: Box, picture: Box | None, panes: Sequence[Box], boxes: list[Box]) -> list[Box]:
     """The picture, or its panes, and each of its bars; not divided where a part cannot be completed from itself."""
 
-    def hidden(parts: Sequence[Box]) -> bool:
-        wider = {box: box.expanded(LEAST_BAR, LEAST_BAR, frame.width, frame.height) for box in boxes if parts}
-        return any(box.overlaps(part) and wider[box].intersection(part) == part for box in boxes for part in parts)
+    def is_hidden(part: Box) -> bool:
+        wider = (box.expanded(LEAST_BAR, LEAST_BAR, frame.width, frame.height) for box in filter(part.overlaps, boxes))
+        return any(box.intersection(part) == part for box in wider)
 
     bars = _bars(frame, picture) if picture else []
-    if hidden(bars):
+    if any(map(is_hidden, bars)):
         return [frame]
-    return [*panes, *bars] if panes and not hidden(panes) else [picture or frame, *bars]
+    return [*panes, *bars] if panes and not any(map(is_hidden, panes)) else [picture or frame, *bars]
 
 
 def _bars(frame: Box, picture: Box) -> list[Box]:

@@ -62,7 +62,8 @@ def test_one_mask_serves_all_frames_and_masks_add_up(moving: tuple[np.ndarray, n
     assert np.array_equal(vidinpaint.inpaint(truth, split, config="preview"), together)
 
 
-@pytest.mark.parametrize("length", [pytest.param(6, marks=pytest.mark.slow), 10])
+@pytest.mark.slow
+@pytest.mark.parametrize("length", [6, 10])
 def test_runners_agree_for_any_window_length(moving: tuple[np.ndarray, np.ndarray], length: int) -> None:
     truth, masks = moving
     settings = {"plan": {"length": length, "context": 3}}

@@ -47,6 +47,7 @@ def test_the_notebook_runs(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, caps
     assert "object  0.00 to 0.40 s" in printed
 
 
+@pytest.mark.slow
 def test_remove_logo(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
     run_script(monkeypatch, "remove_logo.py", tmp_path / "clean.mp4")
     assert (tmp_path / "clean.mp4").stat().st_size > 10_000

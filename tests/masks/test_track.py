@@ -70,6 +70,7 @@ def test_nothing_to_track() -> None:
         parse_mask("track:")
 
 
+@pytest.mark.slow
 def test_a_mask_belongs_to_its_time_or_to_the_frame_in_its_name(
     ball: tuple[np.ndarray, np.ndarray], tmp_path: Path
 ) -> None:

@@ -62,6 +62,7 @@ def test_results_do_not_depend_on_which_kernel_was_compiled_first(tmp_path: Path
     assert run("exact", "reordered") == run("reordered", "exact")
 
 
+@pytest.mark.slow
 def test_a_kernel_is_compiled_again_after_a_change_in_another_file_and_only_then(tmp_path: Path) -> None:
     def run(factor: int, offset: int) -> str:
         (tmp_path / "called.py").write_text(CALLED.format(factor))

@@ -112,6 +112,7 @@ def test_no_part_stays_of_a_thing_that_rests_in_most_frames_and_is_then_lifted()
     assert not result[38:].any()
 
 
+@pytest.mark.slow
 def test_no_bit_of_her_stays_behind(monkeypatch: pytest.MonkeyPatch) -> None:
     frames, _ = scene(speed=6)
     one_flow = ["layers.on=false", "flow.layers=false", "flow.correction=false"]

@@ -155,6 +155,7 @@ def test_another_exposure_is_corrected() -> None:
     assert np.abs(inpainted - background)[unknown].max() < 0.02
 
 
+@pytest.mark.slow
 def test_background_visible_only_200_frames_later_is_found() -> None:
     image = (seen_from(camera(120, 80))[:96, :128] * 255).astype(np.uint8)
     frames = np.repeat(image[None], 230, 0)

@@ -33,7 +33,7 @@ def _result(*settings: str) -> np.ndarray:
     return vidinpaint.inpaint(GIVEN, REMOVED, shadows=False, settings=settings)
 
 
-@pytest.mark.parametrize("settings", [(), ("plan.length=8",)])
+@pytest.mark.parametrize("settings", [pytest.param((), marks=pytest.mark.slow), ("plan.length=8",)])
 def test_companion_and_ground_are_nearer_to_the_truth(settings: tuple[str, ...]) -> None:
     results = _result("companions.on=false", *settings), _result(*settings)
     before, after = (psnr(result / 255, TRUTH / 255, dilate(REMOVED, 8)) for result in results)

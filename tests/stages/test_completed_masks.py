@@ -142,6 +142,7 @@ def test_a_mask_that_runs_after_one_edge_is_not_late() -> None:
     assert not planned(frames, np.hypot(x - 60 - 4 * t, y - 60) < 22)["mask_fit"].follows
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fault", ["late", "jump"])
 def test_masks_are_completed_only_in_the_time_that_they_are_for(clip: np.ndarray, tmp_path: Path, fault: str) -> None:
     for number, mask in enumerate(discs(RADIUS, 2) if fault == "late" else jumping()):
@@ -165,6 +166,7 @@ def held(masks: np.ndarray) -> np.ndarray:
     return masks[:16:4].repeat(4, 0)
 
 
+@pytest.mark.slow
 def test_an_object_does_not_step_out_of_masks_that_are_held(clip: np.ndarray) -> None:
     result = vidinpaint.inpaint(clip[:16], held(discs(RADIUS - 1)), config="preview", shadows=False)
     assert (result == clip[:16]).all(-1)[discs(RADIUS)[:16]].mean() < 0.02

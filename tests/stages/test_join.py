@@ -103,6 +103,7 @@ def test_windows_that_have_seen_different_things_join_without_a_jump(pipeline: s
     assert np.array_equal(joined[~masks], frames[~masks])
 
 
+@pytest.mark.slow
 def test_a_worker_whose_neighbour_is_lost_gets_the_same_pixels(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(window_run, "PATIENCE", 0.0)
     monkeypatch.setattr(window_run, "LEAST_PATIENCE", 0.0)

@@ -62,6 +62,7 @@ def test_growing_an_outline_does_not_bring_its_shadow_back(
     assert (changed(given, discs(16), grow=grow, settings=settings)[shadow & ~discs(23)].mean() > 0.8) == goes
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("moves", "wider"), [(True, True), (False, False)])
 def test_in_large_frames_a_mask_that_moves_is_widened_more(clip: np.ndarray, moves: bool, wider: bool) -> None:
     frames = [0, 1, 2] if moves else [0, 0, 0]
@@ -119,10 +120,8 @@ def test_black_bars_change_nothing_about_the_shadow() -> None:
     assert (between != changed(frames, masks)).sum() < 0.2 * shadow.sum()
 
 
-@pytest.mark.parametrize(
-    ("quarters", "margin"),
-    [(1, 3), pytest.param(2, 6, marks=pytest.mark.slow), pytest.param(3, 6, marks=pytest.mark.slow)],
-)
+@pytest.mark.slow
+@pytest.mark.parametrize(("quarters", "margin"), [(1, 3), (2, 6), (3, 6)])
 def test_the_shadow_goes_in_a_clip_that_is_stored_turned(tmp_path: Path, quarters: int, margin: int) -> None:
     frames, masks, shadow = with_shadow(margin, 0.3)
     stored = np.ascontiguousarray(np.rot90(frames, -quarters, (1, 2)))

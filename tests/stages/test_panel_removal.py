@@ -37,7 +37,8 @@ def test_what_shows_through_a_panel_is_kept() -> None:
     assert psnr(result / 255, clean / 255, np.ones_like(spot)) > 30
 
 
-@pytest.mark.parametrize("opacity", [0.6, pytest.param(1.0, marks=pytest.mark.slow)])
+@pytest.mark.slow
+@pytest.mark.parametrize("opacity", [0.6, 1.0])
 def test_a_panel_that_is_wiped_in_goes_and_earlier_frames_stay(opacity: float) -> None:
     clean = _scene(4.0)
     frames = _with_panel(clean, opacity, [0] * 7 + [40, 80, 120] + [160] * 14)

@@ -24,7 +24,8 @@ def test_there_are_fewer_large_frames(width: int, height: int, count: int) -> No
     assert _max_frames(reader) == count  # type: ignore[arg-type]
 
 
-@pytest.mark.parametrize("shadows", [None, pytest.param(False, marks=pytest.mark.slow)])
+@pytest.mark.slow
+@pytest.mark.parametrize("shadows", [None, False])
 def test_the_shadow_of_an_object_is_hidden_in_them(monkeypatch: pytest.MonkeyPatch, shadows: bool | None) -> None:
     frames, masks, shadow = with_shadow(3)
     shares, shot_frames = [], reference_frames._shot_frames

@@ -19,7 +19,7 @@ def masks_of(frames: np.ndarray, *keys: KeyMask, shots: tuple[tuple[int, int], .
     return dict(track(footage(frames, shots), keys))
 
 
-@pytest.mark.parametrize("key", [0, 6, 11])
+@pytest.mark.parametrize("key", [pytest.param(0, marks=pytest.mark.slow), 6, pytest.param(11, marks=pytest.mark.slow)])
 def test_an_object_is_followed_from_any_frame(key: int) -> None:
     frames, truth = flying_ball(ACROSS)
     found = masks_of(frames, KeyMask(key, truth[key]))
@@ -55,6 +55,7 @@ def test_key_masks_are_kept_as_they_are() -> None:
     assert min(similarity(found[t], truth[t]) for t in range(12) if t not in (2, 9)) > 0.6
 
 
+@pytest.mark.slow
 def test_an_object_that_leaves_the_frame_is_lost_and_found_again() -> None:
     away = (-3 * RADIUS, 60)
     frames, truth = flying_ball([(50 - 9 * t, 60) for t in range(8)] + [away] * 3 + [(9 * t - 4, 60) for t in range(7)])
@@ -96,6 +97,7 @@ def test_something_alike_that_touches_it_is_not_added() -> None:
     assert min(similarity(found[t], truth[t]) for t in range(24)) > 0.7
 
 
+@pytest.mark.slow
 def test_it_is_found_after_cuts_where_it_is_seen() -> None:
     frames, truth = flying_ball(ACROSS)
     other, _ = flying_ball([(-3 * RADIUS, 60)] * 6)

@@ -73,6 +73,7 @@ def drag_around_the_ball(browser: Browser) -> None:
     browser.drag(corners[0], corners[1])
 
 
+@pytest.mark.slow
 def test_an_object_is_removed(client: Client, browser: Browser, tmp_path: Path) -> None:
     clip, output = tmp_path / "ball.mp4", tmp_path / "clean.mp4"
     write_clip(clip)

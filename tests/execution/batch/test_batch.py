@@ -140,6 +140,7 @@ def test_a_worker_that_dies_or_hangs_is_replaced(undisturbed: tuple[Path, Path],
     assert decoded(out) == decoded(expected)
 
 
+@pytest.mark.slow
 @interruptible.posix_only
 def test_clean_removes_only_work_folders(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     source, out = tmp_path / "in", tmp_path / "out"

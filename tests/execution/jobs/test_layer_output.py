@@ -178,6 +178,7 @@ def test_unsuitable_places_are_refused_before_any_work(
     assert sorted(path.name for path in tmp_path.iterdir()) == ["in.mp4", "old.mov"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["fill.mov", "fill"])
 @pytest.mark.parametrize("keep_work", [False, True])
 def test_redo_changes_only_the_span(tmp_path: Path, name: str, keep_work: bool) -> None:

@@ -46,7 +46,7 @@ def pixels_of(path: Path) -> np.ndarray:
         return rgb8(reader.read(pts, 0, len(pts)))
 
 
-@pytest.mark.parametrize("runner", ["serial", "threads"])
+@pytest.mark.parametrize("runner", [pytest.param("serial", marks=pytest.mark.slow), "threads"])
 def test_arrays_folders_and_files_get_the_same_pixels_and_report(
     tmp_path: Path, frames: np.ndarray, mask: np.ndarray, runner: str
 ) -> None:

@@ -171,6 +171,7 @@ def test_a_fault_at_a_splice_leads_to_a_full_encoding(tmp_path: Path, monkeypatc
     assert times_of(output) == times_of(source)
 
 
+@pytest.mark.slow
 def test_runners_agree_and_an_interrupted_run_goes_on(tmp_path: Path) -> None:
     source = clip(tmp_path / "in.mp4")
     for runner in ("serial", "threads", "processes"):

@@ -161,7 +161,12 @@ def another_output(folder: Path) -> None:
 
 @pytest.mark.parametrize(
     ("codec", "name", "beside"),
-    [("h264", "a.mp4", 6), ("hevc", "a.mkv", 7), ("vp9", "a.webm", 6), ("ffv1", "a.mkv", 0)],
+    [
+        ("h264", "a.mp4", 6),
+        pytest.param("hevc", "a.mkv", 7, marks=pytest.mark.slow),
+        pytest.param("vp9", "a.webm", 6, marks=pytest.mark.slow),
+        ("ffv1", "a.mkv", 0),
+    ],
 )
 def test_without_a_work_folder_the_clip_and_the_masks_are_named(
     tmp_path: Path, codec: str, name: str, beside: int, computed: list[tuple[int, int]]
@@ -184,6 +189,7 @@ def test_without_a_work_folder_the_clip_and_the_masks_are_named(
     assert sorted(path.name for path in tmp_path.iterdir()) == sorted([name, "clip.mp4"])
 
 
+@pytest.mark.slow
 def test_only_the_surroundings_of_the_span_are_read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     clip, output, mask = tmp_path / "clip.mp4", tmp_path / "out.mp4", ",".join(map(str, BOX))
     write(clip, Recipe(pts=tuple(range(0, 400 * 512, 512)), size=(HEIGHT, WIDTH)))

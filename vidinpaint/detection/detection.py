@@ -8,6 +8,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.core.errors import MaskError
+from vidinpaint.core.ranges import Range
 from vidinpaint.core.window import Box
 from vidinpaint.numerics.morphology import bounding_box
 
@@ -55,6 +56,15 @@ class Detection:
             raise ValueError(f"expected {self.stop - self.start} positions, found {len(self.path)}")
         if self.shapes and len(self.shapes) != len(self.path):
             raise ValueError(f"expected {len(self.path)} shapes, one for each position, found {len(self.shapes)}")
+
+    @property
+    def middle(self) -> int:
+        """The frame in the middle of its time."""
+        return (self.start + self.stop) // 2
+
+    def frames(self) -> Range:
+        """start, stop."""
+        return self.start, self.stop
 
     def corner(self, frame: int) -> tuple[int, int]:
         """Upper left corner (x, y) in one of the frames start:stop."""

@@ -41,6 +41,10 @@ class Footage:
     def __len__(self) -> int:
         return len(self.times)
 
+    def frames_in(self, seconds: float) -> int:
+        """How many frames last so long, at the mean rate."""
+        return round(seconds * (len(self) - 1) / (self.times[-1] or 1))
+
     def cut(self, start: int, stop: int) -> "Footage":
         """The frames start:stop, counted from 0."""
         shots = [(max(first, start) - start, min(last, stop) - start) for first, last in self.shots]

@@ -60,10 +60,10 @@ def detection_tiles(
     """
     tiles = []
     for one in found[:MAX_TILES]:
-        if one.shapes:
+        if one.kind == "object" and one.shapes:
             tiles += _moments(one, read)
             continue
-        frame = (one.start + one.stop) // 2
+        frame = one.middle
         image = read(frame, frame + 1)[0]
         height, width = image.shape[:2]
         (x, y), mask = one.corner(frame), one.shape(frame)

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator, Sequence
 
 import numpy as np
 
-from vidinpaint.detection.footage import Footage
+from vidinpaint.detection.footage import Footage, ReadFrames
 
 CHUNK = 16  # frames that are read at a time
 
@@ -41,3 +41,12 @@ def gather(
         footage.progress(stop - start)
         for line in [line for line in held if wanted[line][-1] + later < stop or stop == len(footage)]:
             yield line, np.stack(held.pop(line))
+
+
+def chunks(footage: Footage, read: ReadFrames, wanted: Callable[[int, int], bool]) -> Iterator[tuple[int, np.ndarray]]:
+    """Number and picture of each frame in those ranges of `CHUNK` frames for which wanted(start, stop)."""
+    for start in range(0, len(footage), CHUNK):
+        stop = min(start + CHUNK, len(footage))
+        if wanted(start, stop):
+            yield from enumerate(read(start, stop), start)
+            footage.progress(stop - start)

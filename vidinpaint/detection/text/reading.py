@@ -45,9 +45,9 @@ def read_lines(footage: Footage, found: Sequence[Detection]) -> list[Detection]:
     if not unread:
         return read
     reader = LineReader(find(READER.method, "", (READER,)))
-    for number in sorted(unread, key=lambda number: _middle(found[number])):  # so that the clip is read in order
-        line, frame = found[number], _middle(found[number])
-        part = _part(footage.rgb(frame, frame + 1)[0], *line.corner(frame), line.box)
+    for number in sorted(unread, key=lambda number: found[number].middle):  # so that the clip is read in order
+        line, frame = found[number], found[number].middle
+        part = _part(footage.rgb(frame, frame + 1)[0], Box(*line.corner(frame), *line.shape(frame).shape[::-1]))
         read[number] = replace(line, text=reader.text(part))
     return read
 
@@ -75,13 +75,9 @@ class LineReader:
         return [(self._characters[number], int(column)) for number, column in zip(classes[firsts], columns)]
 
 
-def _middle(line: Detection) -> int:
-    return (line.start + line.stop) // 2
-
-
-def _part(picture: np.ndarray, x: int, y: int, box: Box) -> np.ndarray:
-    """What a picture shows of a line whose upper left corner is at x, y, which may lie outside."""
-    margin = round(MARGIN * box.height)
+def _part(picture: np.ndarray, box: Box) -> np.ndarray:
+    """What a picture shows of a line, whose box may lie outside."""
+    x, y, margin = box.x, box.y, round(MARGIN * box.height)
     rows = np.clip(np.arange(y - margin, y + box.height + margin), 0, picture.shape[0] - 1)
     columns = np.clip(np.arange(x - margin, x + box.width + margin), 0, picture.shape[1] - 1)
     return picture[np.ix_(rows, columns)]

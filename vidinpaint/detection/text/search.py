@@ -10,6 +10,9 @@ from vidinpaint.detection.area import Area
 from vidinpaint.detection.detection import Detection, trimmed
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.text.activity import Activity
+from vidinpaint.detection.text.animated.caption import Caption
+from vidinpaint.detection.text.animated.edges import LetterEdges
+from vidinpaint.detection.text.animated.parts import animated_parts
 from vidinpaint.detection.text.captions import TURN, closely, hiding_words, overlooked, takes_turns
 from vidinpaint.detection.text.comparisons import Comparisons
 from vidinpaint.detection.text.glyph_network import GlyphNetwork
@@ -44,7 +47,7 @@ def find_text(footage: Footage, find: FindLines, only: Area, without: Area, scen
     still = [track for track in still if not any(passes(chain, track) for chain in moving(*track.frames()))]
     during = by_time(still, Track.frames)
     activity, network = Activity(footage, still), GlyphNetwork()
-    found, unsure = [], []
+    found, unsure, styles = [], [], {}
     for seen, start, stop, visibility in _lines(footage, still, find, activity):
         others = [track.box for track in during(start, stop) if share(track.box, seen.track.box) < SAME]
         shade = shade_of(seen, visibility, start, stop, others, footage.shots)
@@ -53,16 +56,18 @@ def find_text(footage: Footage, find: FindLines, only: Area, without: Area, scen
         if glyphs is None:
             continue
         line = Detection("text", start, stop, *trimmed(look.box, glyphs.mask), look.track.confidence)
+        styles[line] = look.track.box, LetterEdges.of(glyphs.statistics.level, glyphs.mask)
         page = is_on_page(look.track, (start, stop), during(*look.track.frames()), footage)
         if scene or is_overlay(look, glyphs, (start, stop), visibility, activity.values, footage, page):
             found.append(line)
         elif (start, stop) not in footage.shots:
             unsure.append(line)
+    found = _with_related(found, unsure)
     near = _near(found)
-    found += [line for line in unsure if any(is_with(line, other) or takes_turns(line, other) for other in near(line))]
-    near = _near(found)
-    found = [in_time(line, near(line)) for line in found]
-    return sorted([*found, *moving_lines(footage, chains, network)], key=lambda line: (line.start, line.box))
+    captions = [Caption(in_time(line, near(line)), *styles[line]) for line in found]
+    passing = moving_lines(footage, chains, network)
+    parts = animated_parts(footage, captions, passing, find, network)
+    return sorted([*(one.line for one in captions), *passing, *parts], key=lambda line: (line.start, line.box))
 
 
 def _follow(footage: Footage, find: FindLines, counts: Callable[[Found], bool]) -> tuple[list[Track], list[Chain]]:
@@ -99,9 +104,20 @@ def _follow(footage: Footage, find: FindLines, counts: Callable[[Found], bool]) 
     return still, overlays(moving.chains, still)
 
 
+def _with_related(found: list[Detection], unsure: list[Detection]) -> list[Detection]:
+    """The lines, and those unsure ones that are of the same subtitle or follow them at once, one after the other."""
+    near, related, waiting = _near(unsure), dict.fromkeys(found), list(found)
+    while waiting:
+        line = waiting.pop()
+        new = [one for one in near(line) if one not in related and (is_with(one, line) or takes_turns(one, line))]
+        related |= dict.fromkeys(new)
+        waiting += new
+    return list(related)
+
+
 def _near(lines: list[Detection]) -> Callable[[Detection], list[Detection]]:
     """near(line): those of the lines that are shown with it, or just before or after it."""
-    during, reach = by_time(lines, lambda line: (line.start, line.stop)), max(TURN, FADING) + 1
+    during, reach = by_time(lines, Detection.frames), max(TURN, FADING) + 1
     return lambda line: during(line.start - reach, line.stop + reach)
 
 

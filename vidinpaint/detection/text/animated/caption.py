@@ -1,0 +1,21 @@
+"""`Caption`: a line at rest, with what is known of its style."""
+
+from dataclasses import dataclass
+
+from vidinpaint.core.window import Box
+from vidinpaint.detection.detection import Detection
+from vidinpaint.detection.text.animated.edges import LetterEdges
+
+
+@dataclass(frozen=True, eq=False)
+class Caption:
+    """A line of text that is laid over the footage.
+
+    line   its one mask, and its time
+    box    as the detector draws it
+    edges  those of its letters
+    """
+
+    line: Detection
+    box: Box
+    edges: LetterEdges

@@ -1,0 +1,69 @@
+"""`LetterEdges`: the upright edges of a line's letters. Edges like them are a cheap sign of more text in its style."""
+
+from dataclasses import dataclass
+
+import cv2
+import numpy as np
+
+from vidinpaint.numerics.morphology import distance_outside, erode
+
+ACROSS = np.ones((1, 3), np.uint8)  # pixels within which an edge goes from dark to bright; the scene's are softer
+STRONG = 0.97  # quantile of the steps in a line's mask that stands for its letters: bold ones are mostly plain
+WEAKER = 0.7  # of their contrast, from which an edge may be of the same style: smaller letters have less
+OFF = 0.15  # of their contrast, by which the dark and the bright side of such an edge may differ anyway
+FEW = 0.1  # of its edges, that may be unlike the others
+WINDOW = 2.0, 0.7  # width and height of a few letters, in heights of a line's box
+BUSIER = 1.5  # times the edges above and below, that the scene may have where the letters would be
+
+
+@dataclass(frozen=True)
+class LetterEdges:
+    """What they are like.
+
+    contrast      grey levels from one side of an edge to the other
+    dark, bright  the lowest and the highest value of that side; far apart where it is the picture behind the letters
+    depth         pixels by which they lie inside the line's mask, at least: an edge that is less deep lacks its outline
+    """
+
+    contrast: float
+    dark: tuple[float, float]
+    bright: tuple[float, float]
+    depth: int
+
+    @classmethod
+    def of(cls, level: np.ndarray, mask: np.ndarray) -> "LetterEdges":
+        """level: float32 (h, w), luma; mask: bool (h, w), True = the line."""
+        dark, bright = (side[mask] for side in _sides(level))
+        contrast = float(np.quantile(bright - dark, STRONG))
+        letters = bright - dark >= WEAKER * contrast
+        depth = max(0, int(np.quantile(distance_outside(mask)[mask][letters], FEW)) - 2)
+        return cls(contrast, _bounds(dark[letters], contrast), _bounds(bright[letters], contrast), depth)
+
+    def found(self, grey: np.ndarray, covered: np.ndarray) -> np.ndarray:
+        """bool (h, w): such edges in luma uint8 (h, w), apart from what is covered, bool (h, w)."""
+        dark, bright = _sides(grey)
+        alike = cv2.inRange(dark, *self.dark) & cv2.inRange(bright, *self.bright) > 0
+        return alike & (bright - dark > WEAKER * self.contrast) & ~erode(covered, self.depth)
+
+
+def crowding(edges: np.ndarray, height: int) -> np.ndarray:
+    """float32 (h, w): how many more edges are around each pixel than above and below it, for each pixel of the height.
+
+    A letter has about 4. Legs, poles and leaves go on above and below a line, and count for little.
+
+    edges   bool (h, w)
+    height  of a line's box, in pixels
+    """
+    window = [max(1, round(heights * height)) for heights in WINDOW]
+    counts = cv2.boxFilter(edges.view(np.uint8), cv2.CV_32F, window, normalize=False, borderType=cv2.BORDER_CONSTANT)
+    padded = np.pad(counts, ((height, height), (0, 0)))
+    return (counts - BUSIER / 2 * (padded[: -2 * height] + padded[2 * height :])) / height
+
+
+def _sides(grey: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
+    return cv2.erode(grey, ACROSS), cv2.dilate(grey, ACROSS)
+
+
+def _bounds(values: np.ndarray, contrast: float) -> tuple[float, float]:
+    low, high = np.quantile(values, (FEW, 1 - FEW)).tolist()
+    return low - OFF * contrast, high + OFF * contrast

@@ -1,0 +1,94 @@
+"""`entrances_and_exits`: the frames in which a line slides or pops into its place, or leaves it so.
+
+Often it fades as well, and no network finds it. But its look is known; that is searched for, away from its time.
+"""
+
+import math
+from collections.abc import Iterator
+from itertools import takewhile
+
+import cv2
+import numpy as np
+
+from vidinpaint.core.ranges import by_time
+from vidinpaint.core.window import Box
+from vidinpaint.detection.detection import Detection, trimmed
+from vidinpaint.detection.footage import Footage
+from vidinpaint.detection.text.animated.runs import joined
+from vidinpaint.detection.text.gathering import gather
+from vidinpaint.detection.text.linking import SHARED, share
+from vidinpaint.numerics.morphology import dilate
+
+LONGEST = 0.5  # seconds
+REACH = 3.0, 1.5  # heights of a line beside its box, and above and below it, in which it is looked for
+HEIGHT = 20  # pixels of a line as it is compared
+SWELLS = 1.3  # times that its size changes from one frame to the next, at most
+FINE = 0.2  # heights of a line by which its width differs among the sizes that are tried
+BY_CHANCE = 1.1
+"""Correlation that a line of the width of its height might reach by chance; it falls with the root of the width."""
+ALIKE = 0.4  # correlation from which a line of any width is found; another one in its style reaches 0.35
+FAINTEST = 0.08  # of its contrast; compression leaves a trace of a line that has gone
+SLACK = 0.05  # heights of a line by which it may be beside the place that was found
+
+
+def entrances_and_exits(footage: Footage, lines: list[Detection]) -> list[Detection]:
+    """Where lines that rest are just before and after their time, as long as no other line has their place."""
+    during, reach = by_time(lines, Detection.frames), footage.frames_in(LONGEST)
+
+    def away(line: Detection, frames: range) -> list[int]:
+        def is_free(frame: int) -> bool:
+            return all(share(other.box, line.box) < SHARED for other in during(frame, frame + 1))
+
+        return list(takewhile(is_free, frames[:reach]))
+
+    ways = [(line, way) for line in lines for way in (range(line.start - 1, -1, -1), range(line.stop, len(footage)))]
+    ends = [(line, frames) for line, way in ways if (frames := away(line, way))]
+    wanted, found = [sorted([line.middle, *frames]) for line, frames in ends], []
+    seen = [
+        line.box.expanded(*(round(heights * line.box.height) for heights in REACH), footage.width, footage.height)
+        for line, _ in ends
+    ]
+    for end, grey in gather(footage, wanted, lambda end, _, grey: grey[seen[end].slices].copy()):
+        run = sorted(_followed(*ends[end], seen[end], dict(zip(wanted[end], grey))), key=Detection.frames)
+        found += [joined(run)] if run else []
+    return found
+
+
+def _followed(line: Detection, frames: list[int], seen: Box, grey: dict[int, np.ndarray]) -> Iterator[Detection]:
+    """A line in one frame after the other, until it is not found; grey: uint8 (h, w), what is seen of each frame."""
+    model, height = grey[line.middle][line.box.within(seen).slices], line.box.height
+    least = max(ALIKE, BY_CHANCE * math.sqrt(height / line.box.width))
+    steps = np.geomspace(1 / SWELLS, SWELLS, 2 * math.ceil(math.log(SWELLS) * line.box.width / (FINE * height)) + 1)
+    shrink, size = min(1.0, HEIGHT / height), 1.0
+    for frame in frames:
+        picture = np.pad(_strokes(_scaled(grey[frame], shrink)), HEIGHT)  # the line may be partly outside the frame
+        tries = [(*_match(picture, model, line.mask, shrink * size * step), size * step) for step in steps]
+        likeness, contrast, corner, size = max(tries)
+        move = np.column_stack([size * np.eye(2), np.subtract(corner, HEIGHT) / shrink])
+        placed = cv2.warpAffine(line.mask.view(np.uint8), move, (seen.width, seen.height)) > 0
+        if likeness < least or contrast < FAINTEST or not placed.any():
+            return
+        yield Detection("text", frame, frame + 1, *trimmed(seen, dilate(placed, math.ceil(SLACK * height))), likeness)
+
+
+def _match(
+    picture: np.ndarray, model: np.ndarray, mask: np.ndarray, scale: float
+) -> tuple[float, float, tuple[int, int]]:
+    """The highest correlation of the strokes in a picture with those of the scaled line, their contrast, and where."""
+    line = _strokes(_scaled(model, scale)) * _scaled(mask, scale)
+    if not line.any() or any(own > room for own, room in zip(line.shape, picture.shape)):
+        return 0.0, 0.0, (0, 0)
+    products = cv2.matchTemplate(picture, line, cv2.TM_CCORR)
+    _, best, _, (x, y) = cv2.minMaxLoc(products)
+    own, there = float(np.square(line).sum()), float(np.square(picture[y:, x:][: len(line), : line.shape[1]]).sum())
+    return best / math.sqrt(own * there + 1), best / own, (x, y)
+
+
+def _scaled(image: np.ndarray, scale: float) -> np.ndarray:
+    size = [max(1, round(side * scale)) for side in image.shape[::-1]]
+    return cv2.resize(image.astype(np.float32), size, interpolation=cv2.INTER_AREA)
+
+
+def _strokes(image: np.ndarray) -> np.ndarray:
+    """Steps along the rows: all lines of one style have the same steps from row to row."""
+    return cv2.Sobel(image, cv2.CV_32F, 1, 0)

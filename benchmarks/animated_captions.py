@@ -54,7 +54,7 @@ def whole(tags: str) -> Style:
 def marked(tags: str, others: str = "") -> Style:
     """One word after the other has the tags."""
     return lambda words, *_: [
-        " ".join(f"{{{others}{tags * (number == spoken)}}}{word}{{\\r}}" for number, word in enumerate(words))
+        " ".join(f"{{{others}{tags * (number == spoken)}}}{word}{{\\r{others}}}" for number, word in enumerate(words))
         for spoken in range(len(words))
     ]
 

@@ -74,6 +74,10 @@ class Detection:
         """Its mask bool (h, w) in one of the frames start:stop, to be placed at the corner."""
         return unpacked(self.shapes[frame - self.start]) if self.shapes else self.mask
 
+    def drawn(self, seen: Box) -> np.ndarray:
+        """bool (seen.height, seen.width): its mask in a part of the frame `start`."""
+        return draw([self], self.start, self.start + 1, seen.y + seen.height, seen.x + seen.width)[0][seen.slices]
+
 
 def draw(detections: Iterable[Detection], start: int, stop: int, height: int, width: int) -> np.ndarray:
     """bool (stop - start, height, width), True = inpaint: the union of the masks in the frames start:stop."""

@@ -53,10 +53,14 @@ def overlooked(tracks: list[Track]) -> Iterator[tuple[int, Box]]:
 
 def closely(find: FindLines, picture: np.ndarray, word: Box) -> list[Found]:
     """The words around the same middle as another one, in a picture uint8 (H, W, 3) RGB."""
-    beside, above = (round(heights * word.height) for heights in CLOSE)
-    near = word.expanded(beside, above, *picture.shape[1::-1])
+    near = around(word, CLOSE, *picture.shape[1::-1])
     found = [line.moved(near.x, near.y) for line in find(np.ascontiguousarray(picture[near.slices]))]
     return [line for line in found if same_middle(line.box, word)]
+
+
+def around(line: Box, heights: tuple[float, float], width: int, height: int) -> Box:
+    """A box with so many of its heights beside it, and above and below it, within a frame of this size."""
+    return line.expanded(round(heights[0] * line.height), round(heights[1] * line.height), width, height)
 
 
 def takes_turns(line: Detection, other: Detection) -> bool:

@@ -5,7 +5,7 @@ Masks of text and of marks are made from what their frames have in common. That 
 
 from dataclasses import replace
 
-from vidinpaint.detection.detection import Detection, draw, trimmed
+from vidinpaint.detection.detection import Detection, trimmed
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.text.changing import TextInMask, changing_digits, frames_to_read, rest_of_line
 from vidinpaint.detection.text.overlay import seconds
@@ -24,7 +24,7 @@ def with_whole_clock(found: Detection, footage: Footage) -> Detection:
     seen = found.box.expanded(round(BESIDE * footage.width), round(ABOVE * footage.height), *size)
     frames = found.start + frames_to_read(found.stop - found.start)
     pictures = [footage.rgb(frame, frame + 1)[0][seen.slices].copy() for frame in frames.tolist()]
-    mask = draw([found], found.start, found.start + 1, footage.height, footage.width)[0][seen.slices]
+    mask = found.drawn(seen)
     text = TextInMask(pictures, mask, HELD)
     columns = changing_digits(text.readings())
     if not columns:

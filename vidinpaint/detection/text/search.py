@@ -12,7 +12,7 @@ from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.text.activity import Activity
 from vidinpaint.detection.text.animated.caption import Caption
 from vidinpaint.detection.text.animated.edges import LetterEdges
-from vidinpaint.detection.text.animated.parts import animated_parts
+from vidinpaint.detection.text.animated.every_frame import in_every_frame
 from vidinpaint.detection.text.captions import TURN, closely, hiding_words, overlooked, takes_turns
 from vidinpaint.detection.text.comparisons import Comparisons
 from vidinpaint.detection.text.glyph_network import GlyphNetwork
@@ -49,25 +49,28 @@ def find_text(footage: Footage, find: FindLines, only: Area, without: Area, scen
     activity, network = Activity(footage, still), GlyphNetwork()
     found, unsure, styles = [], [], {}
     for seen, start, stop, visibility in _lines(footage, still, find, activity):
-        others = [track.box for track in during(start, stop) if share(track.box, seen.track.box) < SAME]
-        shade = shade_of(seen, visibility, start, stop, others, footage.shots)
+        boxes = [track.box for track in during(start, stop) if share(track.box, seen.track.box) < SAME]
+        shade = shade_of(seen, visibility, start, stop, boxes, footage.shots)
         look = seen.near(None if shade is None else shade.box)
-        glyphs = glyphs_of(look, visibility, start, stop, others, network, shade)
+        glyphs = glyphs_of(look, visibility, start, stop, boxes, network, shade)
         if glyphs is None:
             continue
         line = Detection("text", start, stop, *trimmed(look.box, glyphs.mask), look.track.confidence)
-        styles[line] = look.track.box, LetterEdges.of(glyphs.statistics.level, glyphs.mask)
         page = is_on_page(look.track, (start, stop), during(*look.track.frames()), footage)
+        if not page:  # there, much text is in the style of a line
+            styles[line] = look.track.box, LetterEdges.of(glyphs.statistics.level, glyphs.mask)
         if scene or is_overlay(look, glyphs, (start, stop), visibility, activity.values, footage, page):
             found.append(line)
         elif (start, stop) not in footage.shots:
             unsure.append(line)
     found = _with_related(found, unsure)
     near = _near(found)
-    captions = [Caption(in_time(line, near(line)), *styles[line]) for line in found]
-    passing = moving_lines(footage, chains, network)
-    parts = animated_parts(footage, captions, passing, find, network)
-    return sorted([*(one.line for one in captions), *passing, *parts], key=lambda line: (line.start, line.box))
+    captions = [Caption(in_time(line, near(line)), *styles[line]) for line in found if line in styles]
+    others = [in_time(line, near(line)) for line in found if line not in styles] + moving_lines(
+        footage, chains, network
+    )
+    lines = [*in_every_frame(footage, captions, others, find, network), *others]
+    return sorted(lines, key=lambda line: (line.start, line.box))
 
 
 def _follow(footage: Footage, find: FindLines, counts: Callable[[Found], bool]) -> tuple[list[Track], list[Chain]]:

@@ -5,6 +5,8 @@ from dataclasses import dataclass
 import cv2
 import numpy as np
 
+from vidinpaint.core.window import Box
+from vidinpaint.detection.text.captions import around
 from vidinpaint.numerics.morphology import distance_outside, erode
 
 ACROSS = np.ones((1, 3), np.uint8)  # pixels within which an edge goes from dark to bright; the scene's are softer
@@ -14,6 +16,11 @@ OFF = 0.15  # of their contrast, by which the dark and the bright side of such a
 FEW = 0.1  # of its edges, that may be unlike the others
 WINDOW = 2.0, 0.7  # width and height of a few letters, in heights of a line's box
 BUSIER = 1.5  # times the edges above and below, that the scene may have where the letters would be
+LETTER = 0.45  # of the height of a line's box, that a capital has at least
+ALONE, OWN = (
+    (1.0, 0.5),
+    0.85,
+)  # heights beside and above a single letter; and the part of the edges there that is its own
 
 
 @dataclass(frozen=True)
@@ -58,6 +65,12 @@ def crowding(edges: np.ndarray, height: int) -> np.ndarray:
     counts = cv2.boxFilter(edges.view(np.uint8), cv2.CV_32F, window, normalize=False, borderType=cv2.BORDER_CONSTANT)
     padded = np.pad(counts, ((height, height), (0, 0)))
     return (counts - BUSIER / 2 * (padded[: -2 * height] + padded[2 * height :])) / height
+
+
+def stands_alone(edges: np.ndarray, place: Box) -> bool:
+    """Whether edges bool (h, w) in a box are those of one letter, such as I: as tall as one, with hardly any around."""
+    own, near = edges[place.slices], edges[around(place, ALONE, *edges.shape[::-1]).slices]
+    return bool(own.any(1).mean() >= LETTER and own.sum() >= OWN * near.sum())
 
 
 def _sides(grey: np.ndarray) -> tuple[np.ndarray, np.ndarray]:

@@ -15,12 +15,12 @@ from vidinpaint.core.window import Box
 from vidinpaint.detection.detection import Detection, trimmed
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.text.animated.runs import joined
+from vidinpaint.detection.text.captions import around
 from vidinpaint.detection.text.gathering import gather
-from vidinpaint.detection.text.linking import SHARED, share
 from vidinpaint.numerics.morphology import dilate
 
 LONGEST = 0.5  # seconds
-REACH = 3.0, 1.5  # heights of a line beside its box, and above and below it, in which it is looked for
+REACH = 3.0, 2.5  # heights of a line beside its box, and above and below it, in which it is looked for
 HEIGHT = 20  # pixels of a line as it is compared
 SWELLS = 1.3  # times that its size changes from one frame to the next, at most
 FINE = 0.2  # heights of a line by which its width differs among the sizes that are tried
@@ -28,6 +28,7 @@ BY_CHANCE = 1.1
 """Correlation that a line of the width of its height might reach by chance; it falls with the root of the width."""
 ALIKE = 0.4  # correlation from which a line of any width is found; another one in its style reaches 0.35
 FAINTEST = 0.08  # of its contrast; compression leaves a trace of a line that has gone
+LEVEL = 0.25  # heights of a line, within which the middle of another one is as high
 SLACK = 0.05  # heights of a line by which it may be beside the place that was found
 
 
@@ -37,21 +38,24 @@ def entrances_and_exits(footage: Footage, lines: list[Detection]) -> list[Detect
 
     def away(line: Detection, frames: range) -> list[int]:
         def is_free(frame: int) -> bool:
-            return all(share(other.box, line.box) < SHARED for other in during(frame, frame + 1))
+            return not any(_has_place(other.box, line.box) for other in during(frame, frame + 1))
 
         return list(takewhile(is_free, frames[:reach]))
 
     ways = [(line, way) for line in lines for way in (range(line.start - 1, -1, -1), range(line.stop, len(footage)))]
     ends = [(line, frames) for line, way in ways if (frames := away(line, way))]
     wanted, found = [sorted([line.middle, *frames]) for line, frames in ends], []
-    seen = [
-        line.box.expanded(*(round(heights * line.box.height) for heights in REACH), footage.width, footage.height)
-        for line, _ in ends
-    ]
+    seen = [around(line.box, REACH, footage.width, footage.height) for line, _ in ends]
     for end, grey in gather(footage, wanted, lambda end, _, grey: grey[seen[end].slices].copy()):
         run = sorted(_followed(*ends[end], seen[end], dict(zip(wanted[end], grey))), key=Detection.frames)
         found += [joined(run)] if run else []
     return found
+
+
+def _has_place(other: Box, line: Box) -> bool:
+    """One that is higher or lower may be this line itself, as a sampled frame showed it on its way."""
+    apart = abs(other.y + other.height / 2 - line.y - line.height / 2)
+    return other.overlaps(line) and apart < LEVEL * line.height
 
 
 def _followed(line: Detection, frames: list[int], seen: Box, grey: dict[int, np.ndarray]) -> Iterator[Detection]:

@@ -7,7 +7,7 @@ import numpy as np
 
 from vidinpaint.core.ranges import by_time
 from vidinpaint.core.window import Box
-from vidinpaint.detection.detection import Detection, draw
+from vidinpaint.detection.detection import Detection
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.text.animated.caption import Caption
 from vidinpaint.detection.text.animated.runs import in_runs, joined
@@ -23,29 +23,23 @@ SOFT = 3  # pixels around the box that it tints
 
 
 def highlights(footage: Footage, captions: list[Caption]) -> list[Detection]:
-    """The boxes in all frames of those captions that have one in their middle frame."""
-
-    def has_one(caption: Caption) -> bool:
-        frame = caption.line.middle
-        return any(_behind(caption, frame, footage.rgb(frame, frame + 1)[0]))
-
-    in_order = sorted(captions, key=lambda caption: caption.line.middle)
-    shown = by_time(list(filter(has_one, in_order)), lambda caption: caption.line.frames())
+    """The boxes in all frames of these captions."""
+    shown = by_time(captions, lambda caption: caption.line.frames())
     parts = (
         Detection("text", frame, frame + 1, box, np.ones((box.height, box.width), bool), caption.line.confidence)
         for frame, picture in chunks(footage, footage.rgb, lambda start, stop: bool(shown(start, stop)))
         for caption in shown(frame, frame + 1)
-        for box in _behind(caption, frame, picture)
+        for box in boxes_behind(caption, picture)
     )
     return [joined(run) for run in in_runs(parts)]
 
 
-def _behind(caption: Caption, frame: int, picture: np.ndarray) -> Iterator[Box]:
+def boxes_behind(caption: Caption, picture: np.ndarray) -> Iterator[Box]:
     """The boxes behind a caption's words in a picture uint8 (H, W, 3) RGB."""
     size, height = picture.shape[1::-1], caption.box.height
     seen = caption.box.expanded(height, height, *size)
     part, line = picture[seen.slices], caption.box.within(seen)
-    covered = draw([caption.line], frame, frame + 1, *picture.shape[:2])[0][seen.slices]
+    covered = caption.line.drawn(seen)
     for colour in _plain_colours(part[line.slices], ~covered[line.slices]):
         same = cv2.inRange(part, colour - SAME, colour + SAME)
         for x, y, width, tall, _ in cv2.connectedComponentsWithStats(same)[2][1:].tolist():
@@ -57,7 +51,8 @@ def _behind(caption: Caption, frame: int, picture: np.ndarray) -> Iterator[Box]:
 def _plain_colours(picture: np.ndarray, usable: np.ndarray) -> list[np.ndarray]:
     """float64 (3,) each, the most frequent first."""
     steps = cv2.morphologyEx(picture, cv2.MORPH_GRADIENT, np.ones((3, 3), np.uint8))
-    left, colours = picture[usable & (cv2.inRange(steps, (0,) * 3, (PLAIN,) * 3) > 0)], []
+    left = picture[usable & (cv2.inRange(steps, (0,) * 3, (PLAIN,) * 3) > 0)]
+    colours: list[np.ndarray] = []
     while len(left) >= len(picture) and len(colours) < COLOURS:
         bins = np.ravel_multi_index(tuple(left.T // SAME), (256 // SAME + 1,) * 3)
         colours.append(np.median(left[bins == np.bincount(bins).argmax()], 0))

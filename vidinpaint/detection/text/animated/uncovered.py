@@ -12,9 +12,9 @@ from vidinpaint.core.window import Box
 from vidinpaint.detection.detection import Detection, draw, trimmed
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.text.animated.caption import Caption
-from vidinpaint.detection.text.animated.edges import crowding
+from vidinpaint.detection.text.animated.edges import crowding, stands_alone
 from vidinpaint.detection.text.animated.runs import Run, in_runs, joined
-from vidinpaint.detection.text.captions import TURN, closely
+from vidinpaint.detection.text.captions import TURN, around, closely, same_middle
 from vidinpaint.detection.text.gathering import chunks
 from vidinpaint.detection.text.glyph_network import GlyphNetwork
 from vidinpaint.detection.text.glyphs import glyphs_of
@@ -24,7 +24,10 @@ from vidinpaint.detection.text.probability_map import FindLines, Found
 from vidinpaint.detection.text.samples import Track
 from vidinpaint.numerics.morphology import dilate
 
-LONGEST = 0.8  # seconds before and after a line that are looked at; text that is there for as long is of the scene
+LONGEST = 0.8
+"""Seconds before and after a line that are looked at. Text that is there for as long is of the scene, unless it is around
+the same middle. A line that is shown for less is one of several words that take turns."""
+GOES_ON = 4.0  # seconds after a line, up to which text is followed that goes on without a break
 WATCHED = 8.0, 1.5  # heights of a line beside its box, and above and below it, that are looked at
 OWN = 1.5, 0.3  # the same, in which its own letters may count as crowded edges; beyond, these tell of the scene
 CROWDED, CALM = 3.0, 0.8
@@ -49,38 +52,43 @@ def uncovered_letters(
 def _frame_by_frame(
     footage: Footage, captions: list[Caption], masked: During, find: FindLines, network: GlyphNetwork
 ) -> Iterator[Detection]:
-    reach = footage.frames_in(LONGEST)
-    watched = by_time(captions, lambda caption: (caption.line.start - reach, caption.line.stop + reach))
+    reach, goes_on = footage.frames_in(LONGEST), footage.frames_in(GOES_ON)
+    near = by_time(captions, lambda caption: (caption.line.start - reach, caption.line.stop + reach))
     watches: dict[Caption, _Watch] = {}
-    for frame, grey in chunks(footage, footage.grey, lambda start, stop: bool(watched(start, stop))):
+    busy: list[Caption] = []
+    for frame, grey in chunks(footage, footage.grey, lambda start, stop: bool(busy or near(start, stop))):
         covered = draw(masked(frame, frame + 1), frame, frame + 1, *grey.shape)[0]
-        before, watches = watches, {}
         # New watches come last: what the others find in this frame is not taken for the scene.
-        for caption in sorted(watched(frame, frame + 1), key=lambda caption: caption not in before):
-            watches[caption] = before.get(caption) or _Watch(caption, grey, covered)
+        watched = sorted(dict.fromkeys([*busy, *near(frame, frame + 1)]), key=lambda caption: caption not in watches)
+        watches = {caption: watches[caption] for caption in watched if caption in watches}
+        for caption in watched:
+            if caption not in watches:
+                watches[caption] = _Watch(caption, grey, covered, caption.line.stop - caption.line.start < reach)
             for found in watches[caption].uncovered(grey, covered, find):
                 if part := _in_one_frame(found, frame, grey, network):
                     covered[part.box.slices] |= part.mask
                     yield part
+        busy = [one for one in watched if frame < one.line.stop + goes_on and covered[one.box.slices].any()][-1:]
 
 
 class _Watch:
     """The surroundings of a caption. What they show in the first frame that is looked at belongs to the scene."""
 
-    def __init__(self, caption: Caption, grey: np.ndarray, covered: np.ndarray) -> None:
-        def around(heights: tuple[float, float]) -> Box:
-            beside, above = (round(one * caption.box.height) for one in heights)
-            return caption.box.expanded(beside, above, *grey.shape[::-1])
-
-        self._caption, self._seen = caption, around(WATCHED)
+    def __init__(self, caption: Caption, grey: np.ndarray, covered: np.ndarray, is_word: bool) -> None:
+        """is_word: whether the next word may be a single letter, which the detector does not find."""
+        self._is_word = is_word
+        self._caption, self._seen = caption, around(caption.box, WATCHED, *grey.shape[::-1])
         self._scene = dilate(self._edges(grey, covered), SHAKE)
         self._beyond = np.ones_like(self._scene)
-        self._beyond[around(OWN).within(self._seen).slices] = False
+        self._beyond[around(caption.box, OWN, *grey.shape[::-1]).within(self._seen).slices] = False
 
     def uncovered(self, grey: np.ndarray, covered: np.ndarray, find: FindLines) -> list[Found]:
         """Text of its style in luma uint8 (H, W) that is not all covered, bool (H, W)."""
         seen, height = self._seen, self._caption.box.height
-        values = crowding(self._edges(grey, covered) & ~self._scene, height)
+        edges, letter = self._edges(grey, covered) & ~self._scene, _middle_square(self._caption.box)
+        if self._is_word and not covered[letter.slices].any() and stands_alone(edges, letter.within(seen)):
+            return [Found(letter, self._caption.line.confidence)]
+        values = crowding(edges, height)
         crowded = values > np.clip(CLEARLY * values.max(where=self._beyond, initial=0), CALM, CROWDED)
         if not crowded.any():
             return []
@@ -93,6 +101,11 @@ class _Watch:
         return self._caption.edges.found(grey[self._seen.slices], covered[self._seen.slices])
 
 
+def _middle_square(line: Box) -> Box:
+    width = min(line.width, line.height)
+    return Box(line.x + (line.width - width) // 2, line.y, width, line.height)
+
+
 def _in_one_frame(found: Found, frame: int, grey: np.ndarray, network: GlyphNetwork) -> Detection | None:
     track = Track(found.box, frame, frame, found.score, frame - 1, frame + 1, (frame,))
     look = Look(track, Box(0, 0, *grey.shape[::-1]), np.array([frame]), grey[None]).near(None)
@@ -101,11 +114,12 @@ def _in_one_frame(found: Found, frame: int, grey: np.ndarray, network: GlyphNetw
 
 
 def _belongs(run: Run, masked: During, footage: Footage) -> bool:
-    """Whether a run meets text that is masked, and is not for long without any."""
+    """Whether a run meets text that is masked, and is not for long elsewhere."""
 
-    def meets(part: Detection, frames: int) -> bool:
+    def met(part: Detection, frames: int) -> list[Box]:
         near = part.box.expanded(0, part.box.height // 2, footage.width, footage.height)
-        return any(line.box.overlaps(near) for line in masked(part.start - frames, part.stop + frames))
+        return [line.box for line in masked(part.start - frames, part.stop + frames) if line.box.overlaps(near)]
 
-    alone = sum(not meets(part, 0) for part in run)
-    return any(meets(part, TURN) for part in run) and alone < footage.frames_in(LONGEST)
+    lines = {box for part in run for box in met(part, TURN)}
+    elsewhere = sum(not (met(part, 0) or any(same_middle(part.box, box) for box in lines)) for part in run)
+    return bool(lines) and elsewhere < footage.frames_in(LONGEST)

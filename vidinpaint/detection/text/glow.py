@@ -1,4 +1,4 @@
-"""`with_glow`: the mask of a line together with the coloured glow around its letters, which hardly shows in the luma."""
+"""`with_glow`: the mask of a line with the coloured glow around its letters, which hardly shows in the luma."""
 
 from dataclasses import replace
 

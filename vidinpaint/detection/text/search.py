@@ -13,6 +13,7 @@ from vidinpaint.detection.text.activity import Activity
 from vidinpaint.detection.text.animated.caption import Caption
 from vidinpaint.detection.text.animated.edges import LetterEdges
 from vidinpaint.detection.text.animated.every_frame import in_every_frame
+from vidinpaint.detection.text.animated.single_frames import SingleFrames
 from vidinpaint.detection.text.captions import TURN, closely, hiding_words, overlooked, takes_turns
 from vidinpaint.detection.text.comparisons import Comparisons
 from vidinpaint.detection.text.glyph_network import GlyphNetwork
@@ -42,11 +43,22 @@ def find_text(footage: Footage, find: FindLines, only: Area, without: Area, scen
     without  the area in which they do not
     scene    whether text of the scene counts as well
     """
-    still, chains = _follow(footage, find, lambda line: _counts(line.box, footage, only, without))
+    search = SingleFrames(find, lambda line: _counts(line.box, footage, only, without), GlyphNetwork())
+    still, chains = _follow(footage, find, search.counts)
     moving = by_time(chains, Chain.frames)
     still = [track for track in still if not any(passes(chain, track) for chain in moving(*track.frames()))]
+    captions, others = _resting_lines(footage, still, find, search.network, scene)
+    others += moving_lines(footage, chains, search.network)
+    lines = [*in_every_frame(footage, captions, others, search), *others]
+    return sorted(lines, key=lambda line: (line.start, line.box))
+
+
+def _resting_lines(
+    footage: Footage, still: list[Track], find: FindLines, network: GlyphNetwork, scene: bool
+) -> tuple[list[Caption], list[Detection]]:
+    """The lines that are laid over the footage; second those on a page, where much other text has their style."""
     during = by_time(still, Track.frames)
-    activity, network = Activity(footage, still), GlyphNetwork()
+    activity = Activity(footage, still)
     found, unsure, styles = [], [], {}
     for seen, start, stop, visibility in _lines(footage, still, find, activity):
         boxes = [track.box for track in during(start, stop) if share(track.box, seen.track.box) < SAME]
@@ -57,7 +69,7 @@ def find_text(footage: Footage, find: FindLines, only: Area, without: Area, scen
             continue
         line = Detection("text", start, stop, *trimmed(look.box, glyphs.mask), look.track.confidence)
         page = is_on_page(look.track, (start, stop), during(*look.track.frames()), footage)
-        if not page:  # there, much text is in the style of a line
+        if not page:
             styles[line] = look.track.box, LetterEdges.of(glyphs.statistics.level, glyphs.mask)
         if scene or is_overlay(look, glyphs, (start, stop), visibility, activity.values, footage, page):
             found.append(line)
@@ -66,11 +78,7 @@ def find_text(footage: Footage, find: FindLines, only: Area, without: Area, scen
     found = _with_related(found, unsure)
     near = _near(found)
     captions = [Caption(in_time(line, near(line)), *styles[line]) for line in found if line in styles]
-    others = [in_time(line, near(line)) for line in found if line not in styles] + moving_lines(
-        footage, chains, network
-    )
-    lines = [*in_every_frame(footage, captions, others, find, network), *others]
-    return sorted(lines, key=lambda line: (line.start, line.box))
+    return captions, [in_time(line, near(line)) for line in found if line not in styles]
 
 
 def _follow(footage: Footage, find: FindLines, counts: Callable[[Found], bool]) -> tuple[list[Track], list[Chain]]:

@@ -16,7 +16,7 @@ OFF = 0.15  # of their contrast, by which the dark and the bright side of such a
 FEW = 0.1  # of its edges, that may be unlike the others
 WINDOW = 2.0, 0.7  # width and height of a few letters, in heights of a line's box
 BUSIER = 1.5  # times the edges above and below, that the scene may have where the letters would be
-LETTER = 0.45  # of the height of a line's box, that a capital has at least
+LETTER = 0.25  # of the height of a line's box, that a capital has at least, as it pops up
 ALONE, OWN = (
     (1.0, 0.5),
     0.85,

@@ -1,6 +1,4 @@
-"""`highlights`: the box of one colour that goes from word to word behind a caption, as the words are spoken."""
-
-from collections.abc import Iterator
+"""`Highlights`: the box of one colour that goes from word to word behind a caption, as the words are spoken."""
 
 import cv2
 import numpy as np
@@ -12,6 +10,7 @@ from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.text.animated.caption import Caption
 from vidinpaint.detection.text.animated.runs import in_runs, joined
 from vidinpaint.detection.text.gathering import chunks
+from vidinpaint.numerics.morphology import closed
 
 PLAIN = 10  # of 255, by which a colour changes at most among neighbours where it is plain
 SAME = 24  # of 255, by which a pixel of the box may differ from its colour: letters ring
@@ -22,30 +21,36 @@ STRAIGHT = 0.7  # of the upper and of the lower side, that has the colour: corne
 SOFT = 3  # pixels around the box that it tints
 
 
-def highlights(footage: Footage, captions: list[Caption]) -> list[Detection]:
-    """The boxes in all frames of these captions."""
-    shown = by_time(captions, lambda caption: caption.line.frames())
-    parts = (
-        Detection("text", frame, frame + 1, box, np.ones((box.height, box.width), bool), caption.line.confidence)
-        for frame, picture in chunks(footage, footage.rgb, lambda start, stop: bool(shown(start, stop)))
-        for caption in shown(frame, frame + 1)
-        for box in boxes_behind(caption, picture)
-    )
-    return [joined(run) for run in in_runs(parts)]
+class Highlights:
+    """Remembers the colour of the last box: around a short word too little of it is plain to tell."""
 
+    def __init__(self) -> None:
+        self._last: list[np.ndarray] = []
 
-def boxes_behind(caption: Caption, picture: np.ndarray) -> Iterator[Box]:
-    """The boxes behind a caption's words in a picture uint8 (H, W, 3) RGB."""
-    size, height = picture.shape[1::-1], caption.box.height
-    seen = caption.box.expanded(height, height, *size)
-    part, line = picture[seen.slices], caption.box.within(seen)
-    covered = caption.line.drawn(seen)
-    for colour in _plain_colours(part[line.slices], ~covered[line.slices]):
-        same = cv2.inRange(part, colour - SAME, colour + SAME)
-        for x, y, width, tall, _ in cv2.connectedComponentsWithStats(same)[2][1:].tolist():
-            box = Box(x, y, width, tall)
-            if _fits(box, line, seen) and _is_filled(same[box.slices] > 0) and not covered[box.slices].all():
-                yield box.moved(seen.x, seen.y).expanded(SOFT, SOFT, *size)
+    def in_all_frames(self, footage: Footage, captions: list[Caption]) -> list[Detection]:
+        """The boxes behind the words of these captions."""
+        shown = by_time(captions, lambda caption: caption.line.frames())
+        parts = (
+            Detection("text", frame, frame + 1, box, np.ones((box.height, box.width), bool), caption.line.confidence)
+            for frame, picture in chunks(footage, footage.rgb, lambda start, stop: bool(shown(start, stop)))
+            for caption in shown(frame, frame + 1)
+            if (box := self.behind(caption, picture))
+        )
+        return [joined(run) for run in in_runs(parts)]
+
+    def behind(self, caption: Caption, picture: np.ndarray) -> Box | None:
+        """The box behind a word of a caption in a picture uint8 (H, W, 3) RGB, if one is not masked already."""
+        size, height = picture.shape[1::-1], caption.box.height
+        seen = caption.box.expanded(height, height, *size)
+        part, line, covered = picture[seen.slices], caption.box.within(seen), caption.line.drawn(seen)
+        for colour in [*self._last, *_plain_colours(part[line.slices], ~covered[line.slices])]:
+            same = _across_letters(cv2.inRange(part, colour - SAME, colour + SAME) > 0, height)
+            for x, y, width, tall, _ in cv2.connectedComponentsWithStats(same.view(np.uint8))[2][1:].tolist():
+                box = Box(x, y, width, tall)
+                if _fits(box, line, seen) and _is_filled(same[box.slices]) and not covered[box.slices].all():
+                    self._last = [colour]
+                    return box.moved(seen.x, seen.y).expanded(SOFT, SOFT, *size)
+        return None
 
 
 def _plain_colours(picture: np.ndarray, usable: np.ndarray) -> list[np.ndarray]:
@@ -58,6 +63,11 @@ def _plain_colours(picture: np.ndarray, usable: np.ndarray) -> list[np.ndarray]:
         colours.append(np.median(left[bins == np.bincount(bins).argmax()], 0))
         left = left[np.abs(left - colours[-1]).max(1) > SAME]
     return colours
+
+
+def _across_letters(same: np.ndarray, height: int) -> np.ndarray:
+    """bool (h, w): with the gaps in each column that letters leave, which may cut a box in two."""
+    return closed(np.pad(same, ((height, height), (0, 0))), np.ones((height | 1, 1), np.uint8))[height:-height]
 
 
 def _fits(box: Box, line: Box, seen: Box) -> bool:

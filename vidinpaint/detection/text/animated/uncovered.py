@@ -9,24 +9,20 @@ import numpy as np
 
 from vidinpaint.core.ranges import by_time
 from vidinpaint.core.window import Box
-from vidinpaint.detection.detection import Detection, draw, trimmed
+from vidinpaint.detection.detection import Detection, draw
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.text.animated.caption import Caption
 from vidinpaint.detection.text.animated.edges import crowding, stands_alone
 from vidinpaint.detection.text.animated.runs import Run, in_runs, joined
-from vidinpaint.detection.text.captions import TURN, around, closely, same_middle
+from vidinpaint.detection.text.animated.single_frames import SingleFrames
+from vidinpaint.detection.text.captions import TURN, around, same_middle
 from vidinpaint.detection.text.gathering import chunks
-from vidinpaint.detection.text.glyph_network import GlyphNetwork
-from vidinpaint.detection.text.glyphs import glyphs_of
-from vidinpaint.detection.text.linking import rows
-from vidinpaint.detection.text.looks import Look
-from vidinpaint.detection.text.probability_map import FindLines, Found
-from vidinpaint.detection.text.samples import Track
+from vidinpaint.detection.text.probability_map import Found
 from vidinpaint.numerics.morphology import dilate
 
 LONGEST = 0.8
-"""Seconds before and after a line that are looked at. Text that is there for as long is of the scene, unless it is around
-the same middle. A line that is shown for less is one of several words that take turns."""
+"""Seconds before and after a line that are looked at. Text that is there for as long is of the scene, unless it is
+around the same middle. A line that is shown for less is one of several words that take turns."""
 GOES_ON = 4.0  # seconds after a line, up to which text is followed that goes on without a break
 WATCHED = 8.0, 1.5  # heights of a line beside its box, and above and below it, that are looked at
 OWN = 1.5, 0.3  # the same, in which its own letters may count as crowded edges; beyond, these tell of the scene
@@ -41,22 +37,26 @@ During = Callable[[int, int], list[Detection]]
 
 
 def uncovered_letters(
-    footage: Footage, captions: list[Caption], others: list[Detection], find: FindLines, network: GlyphNetwork
+    footage: Footage, captions: list[Caption], others: list[Detection], search: SingleFrames
 ) -> list[Detection]:
     """Text in the style of a caption, while that is shown and just before and after; others: what else is masked."""
     masked = by_time([*(caption.line for caption in captions), *others], Detection.frames)
-    runs = in_runs(_frame_by_frame(footage, captions, masked, find, network))
+    runs = in_runs(_frame_by_frame(footage, captions, masked, search))
     return [joined(run) for run in runs if _belongs(run, masked, footage)]
 
 
 def _frame_by_frame(
-    footage: Footage, captions: list[Caption], masked: During, find: FindLines, network: GlyphNetwork
+    footage: Footage, captions: list[Caption], masked: During, search: SingleFrames
 ) -> Iterator[Detection]:
     reach, goes_on = footage.frames_in(LONGEST), footage.frames_in(GOES_ON)
     near = by_time(captions, lambda caption: (caption.line.start - reach, caption.line.stop + reach))
     watches: dict[Caption, _Watch] = {}
     busy: list[Caption] = []
-    for frame, grey in chunks(footage, footage.grey, lambda start, stop: bool(busy or near(start, stop))):
+
+    def is_wanted(start: int, stop: int) -> bool:
+        return bool(busy or near(start, stop))
+
+    for frame, grey in chunks(footage, footage.grey, is_wanted):
         covered = draw(masked(frame, frame + 1), frame, frame + 1, *grey.shape)[0]
         # New watches come last: what the others find in this frame is not taken for the scene.
         watched = sorted(dict.fromkeys([*busy, *near(frame, frame + 1)]), key=lambda caption: caption not in watches)
@@ -64,11 +64,12 @@ def _frame_by_frame(
         for caption in watched:
             if caption not in watches:
                 watches[caption] = _Watch(caption, grey, covered, caption.line.stop - caption.line.start < reach)
-            for found in watches[caption].uncovered(grey, covered, find):
-                if part := _in_one_frame(found, frame, grey, network):
+            for found in watches[caption].uncovered(grey, covered, search):
+                if part := search.masked(found, frame, grey):
                     covered[part.box.slices] |= part.mask
                     yield part
-        busy = [one for one in watched if frame < one.line.stop + goes_on and covered[one.box.slices].any()][-1:]
+        going_on = [one for one in watched if frame < one.line.stop + goes_on and covered[one.box.slices].any()]
+        busy = going_on[-1:]  # the latest one is watched on, as long as there is text in its place
 
 
 class _Watch:
@@ -82,7 +83,7 @@ class _Watch:
         self._beyond = np.ones_like(self._scene)
         self._beyond[around(caption.box, OWN, *grey.shape[::-1]).within(self._seen).slices] = False
 
-    def uncovered(self, grey: np.ndarray, covered: np.ndarray, find: FindLines) -> list[Found]:
+    def uncovered(self, grey: np.ndarray, covered: np.ndarray, search: SingleFrames) -> list[Found]:
         """Text of its style in luma uint8 (H, W) that is not all covered, bool (H, W)."""
         seen, height = self._seen, self._caption.box.height
         edges, letter = self._edges(grey, covered) & ~self._scene, _middle_square(self._caption.box)
@@ -92,10 +93,9 @@ class _Watch:
         crowded = values > np.clip(CLEARLY * values.max(where=self._beyond, initial=0), CALM, CROWDED)
         if not crowded.any():
             return []
-        picture = np.repeat(grey[*seen.slices, None], 3, 2)
-        lines = rows(find(picture) or closely(find, picture, self._caption.box.within(seen)))
+        lines = search.lines(grey, seen, self._caption.box)
         alike = [line for line in lines if SMALLER < line.box.height / height < LARGER]
-        return [line.moved(seen.x, seen.y) for line in alike if crowded[line.box.slices].any()]
+        return [line for line in alike if crowded[line.box.within(seen).slices].any()]
 
     def _edges(self, grey: np.ndarray, covered: np.ndarray) -> np.ndarray:
         return self._caption.edges.found(grey[self._seen.slices], covered[self._seen.slices])
@@ -104,13 +104,6 @@ class _Watch:
 def _middle_square(line: Box) -> Box:
     width = min(line.width, line.height)
     return Box(line.x + (line.width - width) // 2, line.y, width, line.height)
-
-
-def _in_one_frame(found: Found, frame: int, grey: np.ndarray, network: GlyphNetwork) -> Detection | None:
-    track = Track(found.box, frame, frame, found.score, frame - 1, frame + 1, (frame,))
-    look = Look(track, Box(0, 0, *grey.shape[::-1]), np.array([frame]), grey[None]).near(None)
-    glyphs = glyphs_of(look, np.ones(1, np.float32), frame, frame + 1, [], network)
-    return None if glyphs is None else Detection("text", frame, frame + 1, *trimmed(look.box, glyphs.mask), found.score)
 
 
 def _belongs(run: Run, masked: During, footage: Footage) -> bool:

@@ -8,8 +8,10 @@ import pytest
 from tests.detection.text.subtitles import HEIGHT, WIDTH, background, blend, footage, text_layer
 from vidinpaint.core.errors import SettingError, WeightsError
 from vidinpaint.detection.detection import Detection, draw
+from vidinpaint.execution.detect import detecting_specs
+from vidinpaint.execution.options import default_masks, resolved_settings
 from vidinpaint.masks.sources.text import Text
-from vidinpaint.masks.specs import parse_mask
+from vidinpaint.masks.specs import mask_specs, parse_mask
 from vidinpaint.weights.catalogue import BUNDLED_FOLDER
 
 pytestmark = pytest.mark.usefixtures("remembering_networks")
@@ -181,3 +183,12 @@ def test_weights_that_are_missing_damaged_or_of_another_network_are_refused_in_o
             Text(weights=str(weights)).detect(clip)
     with pytest.raises(WeightsError, match=r"^expected weights of text.*missing.onnx', which does not exist.*$"):
         Text(weights=str(tmp_path / "missing.onnx")).detect(clip)
+
+
+def test_a_folder_does_not_hide_the_search_of_its_name(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    Path("text").mkdir()
+    _, graph = resolved_settings("watermark_removal", "balanced", (), {})
+    for specs in (detecting_specs("mark,text"), mask_specs(default_masks(graph))):
+        assert [spec.kind for spec in specs] == ["mark", "text"]
+    assert mask_specs("text")[0].source == Path("text")

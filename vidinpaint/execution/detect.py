@@ -19,7 +19,7 @@ from vidinpaint.marks.placed import Marks
 from vidinpaint.masks.layers import source_of
 from vidinpaint.masks.sources.interface import CHUNK, DetectingSource
 from vidinpaint.masks.sources.track import Track
-from vidinpaint.masks.specs import MaskSpec, parse_mask
+from vidinpaint.masks.specs import MaskSpec, as_source, parse_mask
 from vidinpaint.planning.timeline import Timeline
 from vidinpaint.reporting.contact_sheet import Tile, contact_sheet
 from vidinpaint.reporting.detected import detection_lines, detection_list, detection_tiles
@@ -87,7 +87,7 @@ def search(
 def detecting_specs(what: str) -> list[MaskSpec]:
     """The masks of text such as `text,mark` or `text:lower@3-12`. Raises MaskError for one that does not search."""
     names = what.split(",") if ":" not in what else [what]
-    specs = [parse_mask(name.strip()) for name in names]
+    specs = [parse_mask(as_source(name.strip())) for name in names]
     for name, spec in zip(names, specs):
         if not isinstance(spec.source, DetectingSource):
             source_of(spec)

@@ -15,6 +15,7 @@ from vidinpaint.core.registry import names
 from vidinpaint.core.settings import Table, choose, merge, parse_assignment
 from vidinpaint.marks.template_file import read_template
 from vidinpaint.masks.growing import AUTO, check_pixels
+from vidinpaint.masks.specs import as_source
 from vidinpaint.reference_frames.clean_plates import parse_plates, read_plate
 from vidinpaint.stages.mask_fit import MeasureFit
 from vidinpaint.video.files.encoding import Encoding
@@ -113,7 +114,8 @@ def default_masks(graph: Graph) -> list[str]:
     """
     settings = graph.settings()
     template = settings.get("marks", {}).get("template", "")
-    return [f"template:{template}"] if template else str(settings.get("mask", {}).get("default", "")).split()
+    names = str(settings.get("mask", {}).get("default", "")).split()
+    return [f"template:{template}"] if template else list(map(as_source, names))
 
 
 def _for_stages(table: Mapping[str, Any], graph: Graph) -> Table:

@@ -105,6 +105,11 @@ def parse_mask(text: str) -> MaskSpec:
     return MaskSpec(_subject(subject), start, stop)
 
 
+def as_source(text: str) -> str:
+    """The text of a mask; the bare name of a mask source so that a file or folder of that name does not hide it."""
+    return f"{text}:" if text.isidentifier() and os.path.exists(text) and _chosen_by_name(text) else text
+
+
 def _mask_spec(mask: str | Path | np.ndarray | MaskSpec) -> MaskSpec:
     if isinstance(mask, MaskSpec):
         return mask

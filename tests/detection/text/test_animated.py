@@ -13,6 +13,7 @@ from vidinpaint.detection.text.animated.caption import Caption
 from vidinpaint.detection.text.animated.edges import LetterEdges, crowding
 from vidinpaint.detection.text.animated.entrances import entrances_and_exits
 from vidinpaint.detection.text.animated.highlights import Highlights
+from vidinpaint.detection.text.animated.runs import LONGEST, in_runs
 from vidinpaint.detection.text.animated.single_frames import SingleFrames
 from vidinpaint.detection.text.animated.uncovered import uncovered_letters
 from vidinpaint.detection.text.glow import with_glow
@@ -105,6 +106,13 @@ def test_other_text_stays_if_it_was_there_before_comes_later_or_is_to_be_kept(se
     assert uncovered_letters(second_line, captions, [], search)
     lower = SingleFrames(search.find, lambda line: line.box.y > 118, search.network)
     assert not uncovered_letters(second_line, captions, [], lower)
+
+
+def test_runs_are_handed_over_as_they_end() -> None:
+    parts = (Detection("text", t, t + 1, Box(0, 0, 1, 1), np.ones((1, 1), bool), 1) for t in range(9999) if t != 3)
+    runs = in_runs(parts)
+    assert [len(next(runs)), len(next(runs))] == [3, LONGEST]
+    assert next(parts).start < LONGEST + 10
 
 
 def test_poles_are_not_crowded_as_letters_are() -> None:

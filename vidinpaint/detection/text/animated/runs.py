@@ -1,25 +1,31 @@
 """Runs: masks of single frames that follow one another at one place."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from vidinpaint.detection.detection import Detection, packed
 
+LONGEST = 500  # frames: masks are only packed when their run has ended
+
 Run = list[Detection]
 
 
-def in_runs(parts: Iterable[Detection]) -> list[Run]:
-    """Detections of one frame each, in the order of their frames, as runs."""
+def in_runs(parts: Iterable[Detection]) -> Iterator[Run]:
+    """Detections of one frame each, in the order of their frames, as runs; each as soon as it has ended."""
     runs: list[Run] = []
-    open_runs: list[Run] = []
     for part in parts:
-        open_runs = [run for run in open_runs if run[-1].stop >= part.start]
-        run = next((run for run in open_runs if run[-1].stop == part.start and run[-1].box.overlaps(part.box)), None)
+        yield from (run for run in runs if run[-1].stop < part.start)
+        runs = [run for run in runs if run[-1].stop >= part.start]
+        run = next((run for run in runs if _continues(run, part)), None)
         if run is None:
-            runs.append(run := [])
-            open_runs.append(run)
-        run.append(part)
-    return runs
+            runs.append([part])
+        else:
+            run.append(part)
+    yield from runs
+
+
+def _continues(run: Run, part: Detection) -> bool:
+    return len(run) < LONGEST and run[-1].stop == part.start and run[-1].box.overlaps(part.box)
 
 
 def joined(run: Run) -> Detection:

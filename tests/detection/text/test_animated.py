@@ -115,6 +115,11 @@ def test_runs_are_handed_over_as_they_end() -> None:
     assert next(parts).start < LONGEST + 10
 
 
+def test_a_mask_may_fill_all_that_is_seen() -> None:
+    (frame,), everything = clip([LINE])[0][..., 1], np.ones((HEIGHT, WIDTH), bool)
+    assert not LetterEdges.of(frame / 1, everything).found(frame, everything).any()
+
+
 def test_poles_are_not_crowded_as_letters_are() -> None:
     poles, letters = np.zeros((2, 100, 200), bool)
     poles[:, 60:140:5] = letters[43:57, 60:140:5] = True

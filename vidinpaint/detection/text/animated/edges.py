@@ -14,6 +14,7 @@ STRONG = 0.97  # quantile of the steps in a line's mask that stands for its lett
 WEAKER = 0.7  # of their contrast, from which an edge may be of the same style: smaller letters have less
 OFF = 0.15  # of their contrast, by which the dark and the bright side of such an edge may differ anyway
 FEW = 0.1  # of its edges, that may be unlike the others
+SHIFT, DEEPEST = 2, 8  # pixels: by which an edge may be less deep than theirs; and the widest outline
 WINDOW = 2.0, 0.7  # width and height of a few letters, in heights of a line's box
 BUSIER = 1.5  # times the edges above and below, that the scene may have where the letters would be
 LETTER = 0.25  # of the height of a line's box, that a capital has at least, as it pops up
@@ -43,7 +44,7 @@ class LetterEdges:
         dark, bright = (side[mask] for side in _sides(level))
         contrast = float(np.quantile(bright - dark, STRONG))
         letters = bright - dark >= WEAKER * contrast
-        depth = max(0, int(np.quantile(distance_outside(mask)[mask][letters], FEW)) - 2)
+        depth = int(np.clip(np.quantile(distance_outside(mask)[mask][letters], FEW) - SHIFT, 0, DEEPEST))
         return cls(contrast, _bounds(dark[letters], contrast), _bounds(bright[letters], contrast), depth)
 
     def found(self, grey: np.ndarray, covered: np.ndarray) -> np.ndarray:

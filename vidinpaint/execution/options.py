@@ -114,8 +114,8 @@ def default_masks(graph: Graph) -> list[str]:
     """
     settings = graph.settings()
     template = settings.get("marks", {}).get("template", "")
-    names = str(settings.get("mask", {}).get("default", "")).split()
-    return [f"template:{template}"] if template else list(map(as_source, names))
+    words = str(settings.get("mask", {}).get("default", "")).split()
+    return [f"template:{template}"] if template else list(map(as_source, words))
 
 
 def _for_stages(table: Mapping[str, Any], graph: Graph) -> Table:

@@ -43,7 +43,9 @@ def gather(
             yield line, np.stack(held.pop(line))
 
 
-def chunks(footage: Footage, read: ReadFrames, wanted: Callable[[int, int], bool]) -> Iterator[tuple[int, np.ndarray]]:
+def wanted_frames(
+    footage: Footage, read: ReadFrames, wanted: Callable[[int, int], bool]
+) -> Iterator[tuple[int, np.ndarray]]:
     """Number and picture of each frame in those ranges of `CHUNK` frames for which wanted(start, stop)."""
     for start in range(0, len(footage), CHUNK):
         stop = min(start + CHUNK, len(footage))

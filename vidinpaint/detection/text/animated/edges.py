@@ -18,10 +18,8 @@ SHIFT, DEEPEST = 2, 8  # pixels: by which an edge may be less deep than theirs; 
 WINDOW = 2.0, 0.7  # width and height of a few letters, in heights of a line's box
 BUSIER = 1.5  # times the edges above and below, that the scene may have where the letters would be
 LETTER = 0.25  # of the height of a line's box, that a capital has at least, as it pops up
-ALONE, OWN = (
-    (1.0, 0.5),
-    0.85,
-)  # heights beside and above a single letter; and the part of the edges there that is its own
+ALONE = 1.0, 0.5  # heights beside a single letter, and above and below it
+OWN = 0.85  # of the edges there, that are its own
 
 
 @dataclass(frozen=True)
@@ -57,7 +55,7 @@ class LetterEdges:
 def crowding(edges: np.ndarray, height: int) -> np.ndarray:
     """float32 (h, w): how many more edges are around each pixel than above and below it, for each pixel of the height.
 
-    A letter has about 4. Legs, poles and leaves go on above and below a line, and count for little.
+    Legs, poles and leaves go on above and below a line, and count for little.
 
     edges   bool (h, w)
     height  of a line's box, in pixels

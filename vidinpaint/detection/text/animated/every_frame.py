@@ -28,11 +28,11 @@ def _in_colour(
     footage: Footage, captions: list[Caption], highlights: Highlights
 ) -> tuple[list[Caption], list[Caption]]:
     """All captions with their glow, and those with a highlighted word; as the middle frame of each shows them."""
-    others, highlighted = [], []
+    plain, highlighted = [], []
     for caption in sorted(captions, key=lambda caption: caption.line.middle):
         (picture,) = footage.rgb(caption.line.middle, caption.line.middle + 1)
         if highlights.behind(caption, picture):
             highlighted.append(caption)
         else:
-            others.append(replace(caption, line=with_glow(caption.line, picture)))
-    return [*others, *highlighted], highlighted
+            plain.append(replace(caption, line=with_glow(caption.line, picture)))
+    return [*plain, *highlighted], highlighted

@@ -9,7 +9,7 @@ from vidinpaint.detection.detection import Detection
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.text.animated.caption import Caption
 from vidinpaint.detection.text.animated.runs import in_runs, joined
-from vidinpaint.detection.text.gathering import chunks
+from vidinpaint.detection.text.gathering import wanted_frames
 from vidinpaint.numerics.morphology import closed
 
 PLAIN = 10  # of 255, by which a colour changes at most among neighbours where it is plain
@@ -32,7 +32,7 @@ class Highlights:
         shown = by_time(captions, lambda caption: caption.line.frames())
         parts = (
             Detection("text", frame, frame + 1, box, np.ones((box.height, box.width), bool), caption.line.confidence)
-            for frame, picture in chunks(footage, footage.rgb, lambda start, stop: bool(shown(start, stop)))
+            for frame, picture in wanted_frames(footage, footage.rgb, lambda start, stop: bool(shown(start, stop)))
             for caption in shown(frame, frame + 1)
             if (box := self.behind(caption, picture))
         )

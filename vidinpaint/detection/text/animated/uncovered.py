@@ -16,7 +16,7 @@ from vidinpaint.detection.text.animated.edges import crowding, stands_alone
 from vidinpaint.detection.text.animated.runs import Run, in_runs, joined
 from vidinpaint.detection.text.animated.single_frames import SingleFrames
 from vidinpaint.detection.text.captions import TURN, around, same_middle
-from vidinpaint.detection.text.gathering import chunks
+from vidinpaint.detection.text.gathering import wanted_frames
 from vidinpaint.detection.text.probability_map import Found
 from vidinpaint.numerics.morphology import dilate
 
@@ -56,7 +56,7 @@ def _frame_by_frame(
     def is_wanted(start: int, stop: int) -> bool:
         return bool(busy or near(start, stop))
 
-    for frame, grey in chunks(footage, footage.grey, is_wanted):
+    for frame, grey in wanted_frames(footage, footage.grey, is_wanted):
         covered = draw(masked(frame, frame + 1), frame, frame + 1, *grey.shape)[0]
         # New watches come last: what the others find in this frame is not taken for the scene.
         watched = sorted(dict.fromkeys([*busy, *near(frame, frame + 1)]), key=lambda caption: caption not in watches)

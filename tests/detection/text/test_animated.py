@@ -74,6 +74,14 @@ def test_a_line_is_followed_while_it_moves_and_fades(on_its_way: Callable[[int],
     assert left(text, [line, *found]) < 0.02
 
 
+def test_a_strip_that_was_taken_for_a_line_does_not_end_the_way_of_one() -> None:
+    frames, text = clip([None, changed(LINE, down=18), changed(LINE, down=9), *[LINE] * 5])
+    line = at_rest(frames, text, 3, 8).line
+    half = line.box.height // 2
+    strip = Detection("text", 0, 8, Box(0, line.box.y + half // 2, WIDTH, half), np.ones((half, WIDTH), bool), 0.5)
+    assert [one.frames() for one in entrances_and_exits(footage(frames), [line, strip])] == [(1, 3)]
+
+
 def test_a_line_that_only_comes_and_goes_gets_nothing_more(search: SingleFrames) -> None:
     frames, text = clip([None] * 3 + [LINE] * 5 + [OTHER] * 5 + [None] * 3)
     captions = [at_rest(frames, text, 3, 8), at_rest(frames, text, 8, 13)]

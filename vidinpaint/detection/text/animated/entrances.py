@@ -29,6 +29,7 @@ BY_CHANCE = 1.1
 ALIKE = 0.4  # correlation from which a line of any width is found; another one in its style reaches 0.35
 FAINTEST = 0.08  # of its contrast; compression leaves a trace of a line that has gone
 LEVEL = 0.25  # heights of a line, within which the middle of another one is as high
+STRIP = 0.6  # of the height of a line, up to which another one is only a part of its letters
 SLACK = 0.05  # heights of a line by which it may be beside the place that was found
 
 
@@ -53,9 +54,9 @@ def entrances_and_exits(footage: Footage, lines: list[Detection]) -> list[Detect
 
 
 def _has_place(other: Box, line: Box) -> bool:
-    """One that is higher or lower may be this line itself, as a sampled frame showed it on its way."""
+    """One that is higher or lower, or a mere strip, may be this line, as a sampled frame showed it on its way."""
     apart = abs(other.y + other.height / 2 - line.y - line.height / 2)
-    return other.overlaps(line) and apart < LEVEL * line.height
+    return other.overlaps(line) and apart < LEVEL * line.height and other.height > STRIP * line.height
 
 
 def _followed(line: Detection, frames: list[int], seen: Box, grey: dict[int, np.ndarray]) -> Iterator[Detection]:

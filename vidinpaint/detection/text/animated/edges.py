@@ -49,7 +49,7 @@ class LetterEdges:
         """bool (h, w): such edges in luma uint8 (h, w), apart from what is covered, bool (h, w)."""
         dark, bright = _sides(grey)
         alike = cv2.inRange(dark, *self.dark) & cv2.inRange(bright, *self.bright) > 0
-        return alike & (bright - dark > WEAKER * self.contrast) & ~erode(covered, self.depth)
+        return alike & (bright - dark > int(WEAKER * self.contrast)) & ~erode(covered, self.depth)
 
 
 def crowding(edges: np.ndarray, height: int) -> np.ndarray:

@@ -89,6 +89,8 @@ class _Watch:
         edges, letter = self._edges(grey, covered) & ~self._scene, _middle_square(self._caption.box)
         if self._is_word and not covered[letter.slices].any() and stands_alone(edges, letter.within(seen)):
             return [Found(letter, self._caption.line.confidence)]
+        if np.count_nonzero(edges) <= CALM * height:  # too few to be crowded anywhere, as in most frames
+            return []
         values = crowding(edges, height)
         crowded = values > np.clip(CLEARLY * values.max(where=self._beyond, initial=0), CALM, CROWDED)
         if not crowded.any():

@@ -31,10 +31,9 @@ def read_keys(text: str, footage: Footage, tracker: Tracker) -> list[KeyMask]:
 
 
 def _key(text: str, footage: Footage, tracker: Tracker) -> KeyMask:
-    place, frame = _frame_of(text, footage)
-    words = place.split(",")
-    if len(words) == 4 and all(word.strip().isdecimal() for word in words):
-        return _object_in_box(place, [int(word) for word in words], frame, footage, tracker)
+    place, frame = frame_of(text, footage, REMEDY)
+    if box := box_in(place, footage, REMEDY):
+        return _object_in_box(box, frame, footage, tracker)
     mask = read_mask_image(Path(place), MaskSize(footage.width, footage.height))
     if not mask.any():
         raise MaskError("a mask that marks the object", f"{place!r}, which marks nothing", REMEDY)
@@ -60,7 +59,7 @@ def _numbered_frame(path: Path, footage: Footage) -> int | None:
     return frame if 0 <= frame < len(footage) else None
 
 
-def _frame_of(key: str, footage: Footage) -> tuple[str, int]:
+def frame_of(key: str, footage: Footage, remedy: str) -> tuple[str, int]:
     """The box or path of a key, and its frame: at its time, else by the number in the file's name, else the first."""
     place, at, time = key.rpartition("@")
     if not at or Path(key).exists():
@@ -68,7 +67,7 @@ def _frame_of(key: str, footage: Footage) -> tuple[str, int]:
     try:
         seconds = parse_time(time)
     except SettingError as error:
-        raise MaskError(error.expected, f"{error.actual} in {key!r}", REMEDY) from None
+        raise MaskError(error.expected, f"{error.actual} in {key!r}", remedy) from None
     frame = bisect_right(footage.times, seconds - footage.begin + ROUNDING) - 1
     end = footage.begin + 2 * footage.times[-1] - footage.times[max(0, len(footage) - 2)]
     if frame < 0 or seconds > end:
@@ -77,13 +76,21 @@ def _frame_of(key: str, footage: Footage) -> tuple[str, int]:
     return place, frame
 
 
-def _object_in_box(place: str, numbers: list[int], frame: int, footage: Footage, tracker: Tracker) -> KeyMask:
-    x, y, width, height = numbers
+def box_in(place: str, footage: Footage, remedy: str) -> Box | None:
+    """What the frame holds of the box x,y,width,height; None for other text. Raises MaskError if that is nothing."""
+    words = place.split(",")
+    if len(words) != 4 or not all(word.strip().isdecimal() for word in words):
+        return None
+    x, y, width, height = map(int, words)
     picture = Box(0, 0, footage.width, footage.height)
     inside = Box(x, y, width, height).intersection(picture) if width and height else None
     if inside is None:
-        raise MaskError(f"a box inside the frame of {picture.width} x {picture.height}", repr(place), REMEDY)
-    mask = tracker.object_in_box(footage.rgb(frame, frame + 1)[0], inside)
+        raise MaskError(f"a box inside the frame of {picture.width} x {picture.height}", repr(place), remedy)
+    return inside
+
+
+def _object_in_box(box: Box, frame: int, footage: Footage, tracker: Tracker) -> KeyMask:
+    mask = tracker.object_in_box(footage.rgb(frame, frame + 1)[0], box)
     found = bounding_box(mask)
     assert found is not None
-    return KeyMask(frame, mask, min(1.0, found.area / inside.area))
+    return KeyMask(frame, mask, min(1.0, found.area / box.area))

@@ -44,8 +44,9 @@ TABLE = {
         "--mask", multiple=True, metavar="MASK", shell_complete=files,
         help="What to inpaint: an image, a folder of images, a video (values above 127 are inpainted), or a box "
         "x,y,width,height in pixels, in the picture as players show it; or text or mark, which search the clip for "
-        "burnt-in text and for marks; or track:BOX@TIME, which follows the object in a box. Append @START-END for a "
-        "time range, in seconds or [hh:]mm:ss, as a player shows the time. May be repeated.",
+        "burnt-in text and for marks; or track:BOX@TIME, which follows the object in a box, and "
+        "floating:BOX@TIME, a mark that moves. Append @START-END for a time range, in seconds or [hh:]mm:ss, as a "
+        "player shows the time. May be repeated.",
     ),
     "grow": _option(
         "--grow", type=INTEGER, metavar="PIXELS", help="Enlarge the masks by this many pixels, at least 0."

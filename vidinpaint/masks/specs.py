@@ -3,6 +3,7 @@
     logo.png   masks_folder   mask.mp4   10,20,200,60          an image, a folder, a video, a box x,y,width,height
     text   text:lower   text:0,560,1280,160,scene=true          a mask source by its name, with settings
     track:90,40,60,120@2.5                                      an object, followed from where it is at 2.5 seconds
+    floating:90,40,160,30@2.5                                   the same for a mark that moves
     logo.png@5-   logo.png@-3.5   10,20,200,60@1:02.5-1:10      each for a time only: seconds or [hh:]mm:ss, half-open
     logo.png@00:00:01,500 --> 00:00:03,000                      the same, as subtitles (SRT) write it
 

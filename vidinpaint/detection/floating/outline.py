@@ -11,7 +11,7 @@ from vidinpaint.numerics.morphology import dilate, erode, parts_at
 
 RECOGNISED = 0.1  # of the lasting edges, that the network takes for those of a mark; with less they are of the scene
 FAINT, ABOVE_GROUND = 0.25, 4.0  # an edge that encloses: relative to the strongest, and to the lower quartile of all
-BESIDE = 3  # pixels by which edges reach beyond what they enclose
+BESIDE = 2  # pixels by which edges reach beyond what they enclose, less one: broad parts need more room than letters
 HALO = 2  # pixels around a mark: compression spoils them, and its place is rounded
 
 

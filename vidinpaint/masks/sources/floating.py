@@ -8,23 +8,19 @@ from vidinpaint.core.settings import setting
 from vidinpaint.detection.detection import Detection
 from vidinpaint.detection.floating.find import find_floating
 from vidinpaint.detection.footage import Footage
-from vidinpaint.marks.matte import MATTE
 from vidinpaint.masks.key_masks import box_in, frame_of
-from vidinpaint.masks.sources.interface import DetectingSource
-from vidinpaint.weights.catalogue import Learned, Weights
+from vidinpaint.masks.sources.interface import DetectingSource, ReadMasks, TargetClip
 
 REMEDY = "Write floating:x,y,width,height@TIME, a box around the mark at a time at which it is clearly seen."
 
 
 @dataclass(frozen=True)
-class Floating(DetectingSource, Learned):
+class Floating(DetectingSource):
     """A logo or a word that drifts, bounces or scrolls over the picture, found everywhere from one box around it."""
 
     takes_time: ClassVar[bool] = True
 
     box: str = setting("", "Where the mark is at one moment: x,y,width,height@TIME.")
-
-    known_weights: ClassVar[tuple[Weights, ...]] = (MATTE,)
 
     def __post_init__(self) -> None:
         super().__post_init__()
@@ -38,3 +34,10 @@ class Floating(DetectingSource, Learned):
         if box is None:
             raise MaskError("a box of four whole numbers", repr(place), REMEDY)
         return find_floating(footage, frame, box)
+
+    def open(self, clip: TargetClip) -> ReadMasks:
+        """See `MaskSource`."""
+        read = super().open(clip)
+        if not clip.detections:
+            clip.note("try a box at a time at which the mark is over plain ground; an object needs track:BOX@TIME")
+        return read

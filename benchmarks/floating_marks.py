@@ -39,11 +39,14 @@ def bounces(even: np.ndarray, room: np.ndarray, _: np.ndarray) -> np.ndarray:
     return (room - abs(even % (2 * room) - room))[None]
 
 
+def scrolls(even: np.ndarray, _: np.ndarray, size: np.ndarray) -> np.ndarray:
+    """Out at one side, and in at the other."""
+    return np.column_stack([(even[:, 0] + size[0]) % (WIDTH + size[0]) - size[0], np.full(FRAMES, even[0, 1])])[None]
+
+
 MOTIONS: dict[str, Motion] = {
     "bounces": bounces,
-    "scrolls": lambda even, room, size: np.c_[
-        (even[:, 0] + size[0]) % (WIDTH + size[0]) - size[0], [even[0, 1]] * FRAMES
-    ][None],
+    "scrolls": scrolls,
     "curves": lambda even, room, _: (room / 2 * (1 + np.sin(4 * even / room)))[None],
     "jumps": lambda even, room, size: bounces(even + 170 * (np.arange(FRAMES) // 35)[:, None], room, size),
     "twice": lambda even, room, size: np.r_[bounces(even, room, size), bounces(even + room / 2, room, size)],

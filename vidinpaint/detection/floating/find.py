@@ -26,9 +26,7 @@ from vidinpaint.numerics.resampling import repeated
 LOWEST, LONGEST = 24, 640  # pixels: frames are reduced as long as the box stays so high, and they stay so long
 NEARBY = 3.0  # seconds before and after the box
 LONGEST_GAP = 2.0  # seconds in which a mark may not show, as a white one before the sky
-ALIKE = (
-    0.45  # correlation of the mean edges on a route with those of the mark; things of the scene mostly stay below 0.4
-)
+ALIKE = 0.45  # correlation of the mean edges on a route with the mark's; things of the scene mostly stay below 0.4
 
 
 def find_floating(footage: Footage, frame: int, box: Box) -> list[Detection]:

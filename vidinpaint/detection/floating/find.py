@@ -1,6 +1,6 @@
 """`find_floating`: a mark that drifts, bounces or scrolls over the picture without changing its shape.
 
-1. The frames beside that of the box give a first idea of the mark's edges (`starts`, `view`).
+1. The frames beside that of the box give a first idea of the mark's edges (`starts`, `steady_view`).
 2. By these it is followed for some seconds (`sightings`, `routes`), where other grounds make the idea exact.
 3. It is looked for in the whole clip, and gets its mask (`outline`) in each frame (`paths`).
 """
@@ -17,8 +17,8 @@ from vidinpaint.detection.floating.paths import along
 from vidinpaint.detection.floating.routes import Route, routes, runs_along
 from vidinpaint.detection.floating.sightings import sightings
 from vidinpaint.detection.floating.starts import starts
-from vidinpaint.detection.floating.view import AROUND, INSIDE, View
-from vidinpaint.detection.footage import Footage
+from vidinpaint.detection.floating.steady_view import AROUND, INSIDE, SteadyView
+from vidinpaint.detection.footage import Footage, ReadFrames
 from vidinpaint.detection.marks.sampling import reduced
 from vidinpaint.numerics.correlation import correlation
 from vidinpaint.numerics.resampling import repeated
@@ -34,7 +34,7 @@ def find_floating(footage: Footage, frame: int, box: Box) -> list[Detection]:
     factor = max(1, min(min(box.width, box.height) // LOWEST, max(footage.width, footage.height) // LONGEST))
     small, box = _reduced(footage, factor), Box(*(value // factor for value in (box.x, box.y, box.width, box.height)))
     found = _routes(small, frame, box)
-    if not found or not (mask := outline(View(small, found, box))).any():
+    if not found or not (mask := outline(SteadyView(small, found, box))).any():
         return []
     mask = repeated(mask, factor, *(factor * side for side in mask.shape))
     mark = trimmed(Box(-factor * AROUND, -factor * AROUND, *mask.shape[::-1]), mask)
@@ -46,19 +46,19 @@ def _routes(footage: Footage, frame: int, box: Box) -> list[Route]:
     """What rests is only taken out if need be: a slow mark leaves a ghost in the usual picture."""
     for seen in footage, changes_of(footage):
         route = _first_route(seen, frame, box)
-        if route and outline(View(footage, [route], box)).any():
-            edges = View(seen, [route], box).lasting
+        if route and outline(SteadyView(footage, [route], box)).any():
+            edges = SteadyView(seen, [route], box).lasting
             found = _searched(seen, edges, range(len(footage)))
-            return [one for one in found if correlation(View(seen, [one], box).edges[INSIDE], edges) > ALIKE]
+            return [one for one in found if correlation(SteadyView(seen, [one], box).edges[INSIDE], edges) > ALIKE]
     return []
 
 
 def _first_route(footage: Footage, frame: int, box: Box) -> Route:
     """That of what a box holds, `NEARBY`; empty in a clip of one frame."""
-    start = max(starts(footage, frame, box), key=lambda route: View(footage, [route], box).recognised, default={})
+    start = max(starts(footage, frame, box), key=lambda route: SteadyView(footage, [route], box).recognised, default={})
     reach = footage.frames_in(NEARBY)
     frames = range(max(0, frame - reach), min(len(footage), frame + reach + 1))
-    found = _searched(footage, View(footage, [start], box).lasting, frames) if start else []
+    found = _searched(footage, SteadyView(footage, [start], box).lasting, frames) if start else []
     return next((route for route in found if runs_along(route, start)), start)
 
 
@@ -67,7 +67,10 @@ def _searched(footage: Footage, edges: np.ndarray, frames: range) -> list[Route]
 
 
 def _reduced(footage: Footage, factor: int) -> Footage:
-    def rgb(start: int, stop: int) -> np.ndarray:
-        return np.stack([reduced(picture, factor) for picture in footage.rgb(start, stop)])
+    def smaller(read: ReadFrames) -> ReadFrames:
+        return lambda start, stop: np.stack([reduced(picture, factor) for picture in read(start, stop)])
 
-    return replace(footage, height=footage.height // factor, width=footage.width // factor, rgb=rgb)
+    height, width = footage.height // factor, footage.width // factor
+    return replace(
+        footage, height=height, width=width, rgb=smaller(footage.rgb), grey=smaller(footage.grey), warmth=None
+    )

@@ -1,11 +1,11 @@
-"""`outline`: the pixels of a mark in its `View`.
+"""`outline`: the pixels of a mark in its `SteadyView`.
 
 The network for mattes knows letters and emblems. Of a broad plate it sees little, but its edges enclose it.
 """
 
 import numpy as np
 
-from vidinpaint.detection.floating.view import INSIDE, View
+from vidinpaint.detection.floating.steady_view import INSIDE, SteadyView
 from vidinpaint.detection.marks.view import LIKELY, SURE
 from vidinpaint.numerics.morphology import dilate, erode, parts_at
 
@@ -15,7 +15,7 @@ BESIDE = 2  # pixels by which edges reach beyond what they enclose, less one: br
 HALO = 2  # pixels around a mark: compression spoils them, and its place is rounded
 
 
-def outline(view: View) -> np.ndarray:
+def outline(view: SteadyView) -> np.ndarray:
     """bool (h, w), True = inpaint; all False if the box holds no mark."""
     is_inside = np.zeros(view.marked.shape, bool)
     is_inside[INSIDE] = True

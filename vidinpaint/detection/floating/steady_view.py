@@ -1,4 +1,4 @@
-"""`View`: pictures that move with a mark; there it stands still before a ground that moves, as other marks do."""
+"""`SteadyView`: pictures that move with a mark; there it stands still before a ground that moves, as other marks do."""
 
 from functools import cached_property
 
@@ -19,7 +19,7 @@ SAMPLES = 40  # frames, at most
 LASTING, STRONGEST = 0.4, 0.99  # share of the strongest mean edges, from which one is of the mark; their quantile
 
 
-class View:
+class SteadyView:
     """Of a box on some routes; h x w pixels, with those `AROUND` it.
 
     edges      float32 (h, w, 2): the mean of the frames' edges; strength (h, w): its length

@@ -61,6 +61,12 @@ def test_a_mask_of_some_letters_is_meant_for_them_although_it_changes() -> None:
     assert not _covered(written(ground(2.0)), masks).any()
 
 
+def test_the_edge_of_an_object_that_the_camera_follows_is_none() -> None:
+    frames, masks = written(ground(2.0)), box_masks(T, H, W, (15, 20, 170, 61))  # the letters reach out of it, below
+    masks[::2, 19, 15:185] = masks[::2, 80, 15:185] = False
+    assert not _covered(frames, masks).any()
+
+
 def test_pieces_are_searched_once_and_within_their_shot() -> None:
     searched = []
 

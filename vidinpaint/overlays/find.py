@@ -23,6 +23,7 @@ PLAIN, SCENE = (0.2, 0.1, 0.05), 2.0
 compression makes vary; what is beside it varies so many times as much as the limit."""
 LARGEST = 3.0  # area of a panel relative to that of its letters; a plain road has more
 ON_IT = 0.75  # share of a mask that lies on an overlay, from which on it is meant for that
+CLOSE, CLINGING = 12, 0.9  # pixels from the masks, and the share of a thing that is always so close, if it is the object's
 MARGIN = 2  # pixels around an overlay
 
 
@@ -58,7 +59,7 @@ def _seen_in(
         if stays and ((amid and seen.lasts()) or seen.comes_at_once() or seen.is_in_front()):
             letters = erode(dilate(corners, GAP, "square"), GAP, "square")
             covered = dilate(_with_panel(letters, pictures[seen.frames]) if amid else letters, MARGIN)
-            if not _is_masked_for_itself(covered, masks[middle]):
+            if not (_is_masked_for_itself(covered, masks[middle]) or _clings(covered, masks[seen.frames])):
                 yield Overlay.of(seen.frames.start, seen.frames.stop, covered)
 
 
@@ -77,3 +78,11 @@ def _with_panel(letters: np.ndarray, pictures: np.ndarray) -> np.ndarray:
 def _is_masked_for_itself(covered: np.ndarray, mask: np.ndarray) -> bool:
     """Whether most of a mask's parts that touch an overlay lie on it, as those for a line of it do; bool (h, w)."""
     return bool(np.count_nonzero(covered & mask) > ON_IT * np.count_nonzero(parts_at(covered & mask, mask)))
+
+
+def _clings(covered: np.ndarray, masks: np.ndarray) -> bool:
+    """Whether a thing bool (h, w) never gets clear of the masks (T, h, w).
+
+    Where the camera follows an object, above all in slow motion, its outline and its shadow stay in place, too.
+    """
+    return all(dilate(mask, CLOSE)[covered].mean() > CLINGING for mask in masks)

@@ -62,13 +62,22 @@ def under_shadows(frames: np.ndarray) -> np.ndarray:
     return np.stack([np.rint(one * light(t)).astype(np.uint8) for t, one in enumerate(frames)])
 
 
+def under_bands(frames: np.ndarray) -> np.ndarray:
+    """The same with three soft bands that roll down, as a lamp on mains of 50 Hz makes them at 24 frames a second."""
+    rows = np.linspace(0, 3, frames.shape[1])[:, None, None]
+    lights = (0.7 + 0.3 * np.abs(np.cos(np.pi * (rows - t * 100 / 24))) for t in range(len(frames)))
+    return np.stack(
+        [np.rint(one * light ** np.array([0.5, 0.45, 0.4])).astype(np.uint8) for one, light in zip(frames, lights)]
+    )
+
+
 def out_of_focus(frames: np.ndarray) -> np.ndarray:
     """The same with a focus that is lost around frame 22, and found again."""
     sigmas = 0.1 + 2.2 * frames.shape[1] / HEIGHT * np.exp(-(((np.arange(len(frames)) - 22) / 7) ** 2))
     return np.stack([cv2.GaussianBlur(one, (0, 0), sigma) for one, sigma in zip(frames, sigmas)])
 
 
-DISTURBANCES = {"lamps": under_lamps, "shadows": under_shadows, "focus": out_of_focus}
+DISTURBANCES = {"lamps": under_lamps, "bands": under_bands, "shadows": under_shadows, "focus": out_of_focus}
 
 
 def mask_folder(clip: Path) -> Path:

@@ -18,7 +18,7 @@ from pathlib import Path
 import av
 import cv2
 import numpy as np
-from cases import HEIGHT, WIDTH, clip_paths, load_clip, load_masks, shared_folder
+from cases import HEIGHT, WIDTH, clip_paths, load_clip, load_masks, shared_folder, under_bands
 from contact_sheet import contact_sheet
 from tqdm import tqdm
 
@@ -111,6 +111,7 @@ VARIATIONS: dict[str, tuple[Change, Change]] = {
     "a camera that shakes and rolls": (shaken, shaken),
     "haze": (hazy, same),
     "more vignetting": (vignetted, same),
+    "rolling bands": (under_bands, same),
     "H.264 at crf 26": (compressed, same),
 }
 """How the frames change, and how the masks do."""

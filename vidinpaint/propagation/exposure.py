@@ -5,8 +5,8 @@ a gain and an offset. Pixels propagated between such frames would show, and thei
 estimated between neighbouring frames and frames a few apart, the frames are levelled before anything is estimated on
 them, and inpainted pixels are restored to the exposure of their frame.
 
-Around objects, so is the vignetting of the lens; around masks that stay, passing shadows (`shading/`). Other changes in
-a part of the picture are left to `seams.py`.
+So are the rolling bands of a lamp (`bands/`); around objects, the vignetting of the lens; around masks that stay,
+passing shadows (`shading/`). Other changes in a part of the picture are left to `seams.py`.
 """
 
 from collections.abc import Sequence
@@ -18,6 +18,7 @@ import numpy as np
 from vidinpaint.core.window import Box
 from vidinpaint.numerics.channels import pixels_in
 from vidinpaint.numerics.threads import in_threads
+from vidinpaint.propagation.bands.bands import Bands
 from vidinpaint.propagation.exposure_change import Change, Motion, Thumbnail, change_between
 from vidinpaint.propagation.shading.gains import Shading
 from vidinpaint.propagation.vignetting import flattening
@@ -44,6 +45,7 @@ class Levels:
     vignetting    its strength, see `vignetting_of`. Default: 0
     flat          float32 (h, w, 3): the gain that undoes it after that, see `placed`. Default: None, none is applied
     shading       the passing shadows that are taken out last. Default: None, there are none
+    bands         the rolling bands that are taken out first. Default: None, there are none
     """
 
     gain: np.ndarray
@@ -51,6 +53,7 @@ class Levels:
     vignetting: float = 0.0
     flat: np.ndarray | None = None
     shading: Shading | None = None
+    bands: Bands | None = None
 
     def __post_init__(self) -> None:
         if self.gain.shape != self.offset.shape or self.gain.shape[1:] != (3,):
@@ -63,17 +66,19 @@ class Levels:
 
     def cut(self, frames: slice) -> "Levels":
         """The levels of these frames only."""
-        shading = self.shading and self.shading.cut(frames)
-        return replace(self, gain=self.gain[frames], offset=self.offset[frames], shading=shading)
+        shading, bands = self.shading and self.shading.cut(frames), self.bands and self.bands.cut(frames)
+        return replace(self, gain=self.gain[frames], offset=self.offset[frames], shading=shading, bands=bands)
 
     def placed(self, box: Box, frame: tuple[int, int], shape: tuple[int, ...]) -> "Levels":
         """The levels of pictures (h, w) that show a box of frames of (width, height) pixels, with their vignetting."""
-        return replace(self, flat=flattening(self.vignetting, box, frame, shape)) if self.vignetting else self
+        flat = flattening(self.vignetting, box, frame, shape) if self.vignetting else None
+        return replace(self, flat=flat, bands=self.bands and self.bands.placed(box, frame, shape))
 
     def part(self, box: Box) -> "Levels":
         """The levels of a box in those pictures."""
         flat = None if self.flat is None else self.flat[box.slices]
-        return replace(self, flat=flat, shading=self.shading and self.shading.part(box))
+        shading, bands = self.shading and self.shading.part(box), self.bands and self.bands.part(box)
+        return replace(self, flat=flat, shading=shading, bands=bands)
 
     @property
     def changed(self) -> np.ndarray:
@@ -86,6 +91,8 @@ class Levels:
         def level(t: int) -> None:
             frames[t] = cv2.transform(frames[t], np.column_stack([self.gain[t, :, None] * np.eye(3), self.offset[t]]))
 
+        if self.bands:
+            self.bands.remove(frames)
         in_threads(level, self.changed)
         if (flat := self.flat) is not None:
             in_threads(lambda frame: np.multiply(frame, flat, out=frame), frames)
@@ -104,6 +111,8 @@ class Levels:
         if (flat := self.flat) is not None:
             in_threads(lambda frame: np.minimum(frame / flat, 1, out=frame), frames)
         in_threads(restore, self.changed)
+        if self.bands:
+            self.bands.restore(frames)
 
 
 def match_exposure(small: Sequence[Thumbnail], motion: Motion) -> Levels:

@@ -1,7 +1,7 @@
 """MatchExposure, CompensateExposure and RestoreExposure: the frames of a window have one exposure while inpainted."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import ClassVar
 
 import numpy as np
@@ -10,11 +10,13 @@ from vidinpaint.core.canvas import Canvas
 from vidinpaint.core.clip import Clip
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import Settings, setting
-from vidinpaint.core.window import Window
+from vidinpaint.core.window import Box, Window
 from vidinpaint.flow.dis import Dis
 from vidinpaint.numerics.threads import in_threads, one_opencv_thread
+from vidinpaint.propagation.bands.find import find_bands
 from vidinpaint.propagation.exposure import Levels, match_exposure
 from vidinpaint.propagation.exposure_change import Thumbnail, thumbnail_size
+from vidinpaint.propagation.vignetting import vignetting_of
 from vidinpaint.video.pixels.colour import downscaled_rgb
 
 
@@ -22,12 +24,14 @@ from vidinpaint.video.pixels.colour import downscaled_rgb
 class MatchExposure(Settings):
     """Measures how brightness and white balance change from frame to frame, on the known pixels of whole frames."""
 
-    on: bool = setting(True, "Whether to compensate changes of exposure and white balance.")
+    on: bool = setting(True, "Whether to compensate changes of exposure and white balance, and a lamp's rolling bands.")
     name: ClassVar[str] = "exposure"
     phase: ClassVar[Phase] = "compute"
 
-    def __call__(self, clip: Clip, mask: np.ndarray, crop_mask: np.ndarray) -> Levels:
-        return exposure_of(thumbnails_of(clip, mask)) if self.on and crop_mask.any() else Levels.none(len(clip))
+    def __call__(self, clip: Clip, mask: np.ndarray, crop: Box, crop_mask: np.ndarray) -> Levels:
+        if not (self.on and crop_mask.any()):
+            return Levels.none(len(clip))
+        return exposure_of(thumbnails_of(clip, mask)).placed(crop, (clip.width, clip.height), crop_mask.shape[1:])
 
 
 def thumbnails_of(clip: Clip, masks: np.ndarray) -> list[Thumbnail]:
@@ -36,10 +40,14 @@ def thumbnails_of(clip: Clip, masks: np.ndarray) -> list[Thumbnail]:
     return in_threads(lambda t: Thumbnail.of(*downscaled_rgb(clip, t, masks[t], size)), range(len(clip)))
 
 
-def exposure_of(thumbnails: Sequence[Thumbnail]) -> Levels:
-    """The exposure of every frame."""
+def exposure_of(thumbnails: Sequence[Thumbnail], with_vignetting: bool = False) -> Levels:
+    """The exposure of every frame, and its rolling bands; not yet `placed`."""
+    motion = Dis().between
     with one_opencv_thread():
-        return match_exposure(thumbnails, Dis().between)
+        if bands := find_bands(thumbnails, motion):
+            thumbnails = [Thumbnail.of(one.pixels * gains, one.known) for one, gains in zip(thumbnails, bands.gains)]
+        vignetting = vignetting_of(thumbnails, motion) if with_vignetting else 0.0
+        return replace(match_exposure(thumbnails, motion), vignetting=vignetting, bands=bands)
 
 
 @dataclass(frozen=True)

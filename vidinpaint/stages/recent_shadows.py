@@ -9,6 +9,7 @@ import numpy as np
 
 from vidinpaint.core.ranges import Range
 from vidinpaint.masks.masks import Masks
+from vidinpaint.propagation.bands.bands import Bands
 from vidinpaint.propagation.exposure import Levels
 from vidinpaint.reference_frames.reference_set import Arrays, Steps, in_turn
 from vidinpaint.stages.found_shadows import SmallShadows
@@ -44,11 +45,13 @@ def _packed(shadows: SmallShadows) -> Arrays:
         return []
     regions, levels = np.stack([shadows.found, shadows.shade, shadows.in_front]), shadows.exposure
     data = np.frombuffer(zlib.compress(np.packbits(regions).tobytes(), 1), np.uint8)
-    return [data, np.array(regions.shape), levels.gain, levels.offset, np.array(levels.vignetting)]
+    bands = [levels.bands.gains] if levels.bands else []
+    return [data, np.array(regions.shape), levels.gain, levels.offset, np.array(levels.vignetting), *bands]
 
 
 def _unpacked(arrays: Arrays, first: int, drawn: Masks) -> SmallShadows:
-    data, shape, gain, offset, vignetting = arrays
+    data, shape, gain, offset, vignetting, *bands = arrays
     bits = np.frombuffer(zlib.decompress(data.tobytes()), np.uint8)
     found, shade, in_front = np.unpackbits(bits, count=shape.prod()).view(bool).reshape(shape)
-    return SmallShadows(first, found, shade, None, Levels(gain, offset, float(vignetting)), in_front, drawn)
+    levels = Levels(gain, offset, float(vignetting), bands=Bands(*bands) if bands else None)
+    return SmallShadows(first, found, shade, None, levels, in_front, drawn)

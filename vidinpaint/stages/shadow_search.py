@@ -1,14 +1,13 @@
 """`ShadowSearch`: finds what belongs to an object beside its masks, in windows and around reference frames alike."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from itertools import count, repeat
 
 import numpy as np
 
 from vidinpaint.core.clip import Clip
 from vidinpaint.core.window import Box
-from vidinpaint.flow.dis import Dis
 from vidinpaint.masks.masks import Masks
 from vidinpaint.numerics.channels import channel_min
 from vidinpaint.numerics.morphology import dilate
@@ -20,7 +19,6 @@ from vidinpaint.propagation.missed_parts import missed_parts
 from vidinpaint.propagation.shadows.ground import Ground
 from vidinpaint.propagation.shadows.search import find_shadows, gain_of
 from vidinpaint.propagation.shadows.upright_picture import UprightPicture
-from vidinpaint.propagation.vignetting import vignetting_of
 from vidinpaint.stages.exposure import exposure_of, thumbnails_of
 from vidinpaint.stages.found_shadows import MARGIN_IN_FRONT, SmallShadows, resized_mask
 from vidinpaint.stages.recent_shadows import RecentShadows
@@ -108,7 +106,7 @@ class ShadowSearch:
             small += in_threads(lambda one: _small_frame(*one, size), frames)
             thumbnails += thumbnails_of(clip, masks)
         pictures = [stacked(np.asarray, each) for each in zip(*small)]
-        exposure = replace(exposure_of(thumbnails), vignetting=vignetting_of(thumbnails, Dis().between))
+        exposure = exposure_of(thumbnails, with_vignetting=True)
         exposure.placed(Box(0, 0, *size), size, size[::-1]).level(pictures[0])
         return firsts[0], exposure, [*map(self.picture.seen, pictures)]
 

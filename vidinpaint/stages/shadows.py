@@ -156,7 +156,7 @@ class MatchExposureOnce(MatchExposure):
     ) -> Levels:
         if self.on and shadows.exposure:
             return shadows.exposure.placed(crop, (clip.width, clip.height), crop_mask.shape[1:])
-        return super().__call__(clip, mask, crop_mask)
+        return super().__call__(clip, mask, crop, crop_mask)
 
 
 @dataclass(frozen=True)

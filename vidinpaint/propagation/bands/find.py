@@ -48,8 +48,8 @@ def _light(wave: Wave, small: Sequence[Thumbnail], axis: int, motion: Motion) ->
 
     def equations(t: int) -> tuple[np.ndarray, np.ndarray]:
         """Without their means, which a change of exposure has, too."""
-        pictures = (np.ascontiguousarray(small[each].with_known.swapaxes(0, axis)) for each in (t, t + distance))
-        first, second, change = line_changes(*pictures, motion)
+        early, late = (np.ascontiguousarray(small[each].with_known.swapaxes(0, axis)) for each in (t, t + distance))
+        first, second, change = line_changes(early, late, motion)
         terms = wave.terms(t + distance, second) - wave.terms(t, first)
         return (terms - terms.mean(0), change - change.mean(0)) if len(first) else (terms, change)
 

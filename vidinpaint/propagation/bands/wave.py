@@ -19,7 +19,7 @@ class Wave(NamedTuple):
     per_frame: float
     per_line: float
 
-    def terms(self, frames: np.ndarray, lines: np.ndarray) -> np.ndarray:
+    def terms(self, frames: np.ndarray | int, lines: np.ndarray) -> np.ndarray:
         """float64 (..., 2 * HARMONICS): cosines and sines of its harmonics; frames and lines are broadcast."""
         phase = 2 * np.pi * (self.per_frame * frames + self.per_line * lines)[..., None] * (1 + np.arange(HARMONICS))
         return np.concatenate([np.cos(phase), np.sin(phase)], -1)

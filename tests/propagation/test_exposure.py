@@ -77,6 +77,13 @@ def test_a_flash_changes_its_frames_only_even_if_it_blinds() -> None:
     assert set(levels_of(exposed(frames, gain), MASKS).changed) <= {5, 6}
 
 
+def test_a_large_change_leaves_no_step_although_it_is_uneven() -> None:
+    frames = (pan(T, H, W, 0) * 0.6 + 0.3).astype(np.float32)
+    frames[T // 2 :] *= np.linspace(0.5, 0.7, W)[:, None]
+    levels_of(frames, MASKS).level(frames)
+    assert np.ptp(frames.mean((1, 2, 3))) < 0.03
+
+
 def test_what_moves_on_its_own_does_not_count() -> None:
     frames = pan(T, H, W, 0) * 0.5
     for t in range(T):

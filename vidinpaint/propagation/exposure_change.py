@@ -7,7 +7,7 @@ their own are outliers (iteratively reweighted, Geman and McClure's weights).
 """
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 
 import cv2
@@ -30,6 +30,8 @@ FLAT = 2 / 255  # spread of colours below which a gain cannot be measured: the c
 MIN_PAIRS = 20  # pairs of colours that a measurement needs
 MIN_SEEN = 0.1  # share of the known pixels that the pairs must cover
 INLIER, MIN_INLIERS = 4 / 255, 0.5  # residual of an inlier, and share of the pairs that must be inliers
+ROUGH_EVIDENCE, ROUGH_WEIGHT = 3.0, 0.3
+"""Of a change with fewer inliers. A large one is seldom even; left out, it would stay as a step in all later frames."""
 SAME, STILL = 1 / 255, 0.9  # no flow is estimated if, without it, more than this share has a residual below SAME
 MAX_GAIN = 4.0  # a change with a gain above it, or below its inverse, is not valid
 BLANK = 2 / 255  # spread of colours below which a picture is blank
@@ -113,9 +115,11 @@ def change_between(first: Thumbnail, second: Thumbnail, motion: Motion) -> Chang
     change, residual = _measured(first, second, still)
     if not (residual < SAME).mean() > STILL:
         change, residual = _measured(first, second, motion(first.grey, second.grey))
-    if change is None or (residual < INLIER).mean() < MIN_INLIERS:
+    if change is None or not 1 / MAX_GAIN < change.gain.min() <= change.gain.max() < MAX_GAIN:
         return None
-    return change if change.gain.max() < MAX_GAIN and change.gain.min() > 1 / MAX_GAIN else None
+    if (residual < INLIER).mean() >= MIN_INLIERS:
+        return change
+    return replace(change, weight=ROUGH_WEIGHT) if change.evidence >= ROUGH_EVIDENCE else None
 
 
 def _change_of_blank(first: Thumbnail, second: Thumbnail) -> Change | None:

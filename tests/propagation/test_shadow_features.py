@@ -35,6 +35,14 @@ def test_one_frame_neither_makes_a_shadow_nor_ends_it() -> None:
     assert shadow_regions(np.float32(shadow * (1 - 0.85 * once)), masks, True)[:, 50:58, 40:80].all()
 
 
+def test_a_shadow_that_was_sure_goes_as_long_as_it_is_likely() -> None:
+    masks, shadow = box_masks(60, 2 * H, 2 * W, (40, 10, 20, 40)), box_masks(60, H, W, (20, 25, 20, 4))
+    probabilities = np.float32(0.8 * shadow)
+    assert not shadow_regions(probabilities, masks, True).any()
+    probabilities[:10] = shadow[:10]
+    assert shadow_regions(probabilities, masks, True)[:, 50:58, 40:80].all()
+
+
 def test_no_doubtful_piece_stays_between_a_shadow_and_the_edge_of_the_picture() -> None:
     masks, sure = box_masks(T, 2 * H, 2 * W, (80, 10, 20, 40)), box_masks(T, H, W, (40, 25, 30, 4))
     found = shadow_regions(np.float32(np.maximum(sure, 0.15 * sure.any(2, keepdims=True))), masks, True)

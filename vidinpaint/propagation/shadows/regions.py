@@ -1,8 +1,8 @@
 """`shadow_regions`: from the network's probabilities to what is removed.
 
 A shadow that stays in one frame blinks, and is a source for the others; what is removed by mistake in one frame blinks,
-too. So it must be sure, for some frames in a row, that the object has a shadow. In the frames around these, all counts
-that may be a part of it.
+too. So it must be sure, for some frames in a row, that the object has a shadow. In the frames around these, and as
+long as it goes on, all counts that may be a part of it.
 """
 
 import cv2
@@ -17,6 +17,7 @@ from vidinpaint.propagation.shadows.features import BLOCK
 
 SURE, LASTING = 0.93, 0.45  # probabilities over some frames: of any shadow, and of a part that does not touch the masks
 LIKELY, POSSIBLE = 0.33, 0.08  # those in one frame; the second will do right beside the masks, and in breaks
+GOES_ON = 0.7  # the same of a shadow that was sure before or after: a short one is often hidden by the masks
 AROUND = 20  # frames before and after
 BORROWED = 0.3  # share of their probabilities that the frames beside one lend to it
 CONTACT = 3  # pixels from the masks
@@ -37,11 +38,11 @@ def shadow_regions(probabilities: np.ndarray, masks: np.ndarray, ground_only: bo
     planes = stacked(lambda one: np.array([one, cv2.dilate(one, PLAY), np.ones_like(one)]), probabilities)
     sums = along_object(planes, centres_of(masks) / BLOCK, DECAY)
     usual, nearby = sums[:, 0] / sums[:, 2], sums[:, 1] / sums[:, 2]
-    is_sure = nearby.max((1, 2)) > SURE
+    has_shadow = _frames_with_shadow(nearby.max((1, 2)))
 
     def of_frame(t: int) -> np.ndarray:
         mask = masks[t]
-        if not (mask.any() and is_sure[max(0, t - AROUND) : t + AROUND + 1].any()):
+        if not (mask.any() and has_shadow[t]):
             return np.zeros_like(mask)
         own, beside = probabilities[t] + BORROWED * usual[t], dilate(mask, CONTACT)
         blocks = np.array([own > POSSIBLE, own > LIKELY, nearby[t] > LASTING])
@@ -53,3 +54,9 @@ def shadow_regions(probabilities: np.ndarray, masks: np.ndarray, ground_only: bo
         return dilate(closed(mask | shadow, GAP) & ~mask & dilate(shadow, len(GAP)), PENUMBRA)
 
     return stacked(of_frame, range(len(masks)))
+
+
+def _frames_with_shadow(highest: np.ndarray) -> np.ndarray:
+    """bool (T,), of the highest probability of each frame (T,)."""
+    row = highest[None]
+    return np.asarray(parts_at(row > SURE, dilate(row > GOES_ON, AROUND, "square"))[0])

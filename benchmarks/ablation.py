@@ -27,7 +27,7 @@ from vidinpaint.evaluation.perceptual.deep_feature_distance import DeepFeatureDi
 from vidinpaint.inpainters.exemplar.voting import relax
 
 RESULTS = Path(__file__).parent / "results"
-CLIPS = "tennis,schoolgirls,cups,running_car,reef,street_static,kite_surf,coast_drone"
+CLIPS = "old_street,soapbox,holland_film,fire_text,stage_bilibili,kitten_pattern,breakdance,baby_clideo"
 
 
 class Step(NamedTuple):

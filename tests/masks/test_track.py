@@ -9,6 +9,7 @@ import pytest
 
 import vidinpaint
 from tests.tracking.scenes import RADIUS, flying_ball, footage, similarity
+from vidinpaint.cli import main
 from vidinpaint.core.errors import MaskError
 from vidinpaint.detection.detection import draw
 from vidinpaint.masks.sources.track import Track
@@ -106,6 +107,17 @@ def test_times_are_those_of_the_whole_clip(ball: tuple[np.ndarray, np.ndarray]) 
     assert part.begin == Fraction(3, 25)
     with pytest.raises(MaskError, match=r"expected a time from 0\.12"):
         Track(f"{BOX}@0").detect(part)
+
+
+def test_the_command_says_how_to_use_its_masks(
+    ball: tuple[np.ndarray, np.ndarray], tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    clip, masks = tmp_path / "clip", tmp_path / "the masks"
+    clip.mkdir()
+    for number, frame in enumerate(ball[0][:2]):
+        cv2.imwrite(str(clip / f"{number}.png"), frame[..., ::-1])
+    assert main(["track", str(clip), "--box", f"{BOX}@0", "-o", str(masks)]) == 0
+    assert f"--mask '{masks}' --grow auto" in capsys.readouterr().err
 
 
 def test_a_ball_is_removed_from_one_box(ball: tuple[np.ndarray, np.ndarray]) -> None:

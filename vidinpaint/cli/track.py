@@ -1,5 +1,6 @@
 """`vidinpaint track`: follows an object from a box or a mask, and writes its masks."""
 
+import shlex
 import sys
 from typing import Any
 
@@ -47,3 +48,6 @@ def command(clip: str, objects: tuple[str, ...], output: str | None, quiet: bool
     found = track(clip, objects, output, progress=SilentProgress() if quiet else ProgressBar(), **options)
     if not quiet:
         say("\n".join(found.lines), sys.stdout)
+        if output:
+            words = shlex.join(["--mask", output, "--grow", "auto"])
+            say(f"note: inpaint with {words}; without --grow auto, parts that the masks have missed stay", sys.stderr)

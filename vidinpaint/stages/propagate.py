@@ -11,6 +11,7 @@ from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.window import Window
 from vidinpaint.propagation.propagate import LENIENT, propagate, propagate_once
+from vidinpaint.propagation.specks import drop_specks
 from vidinpaint.propagation.stains import stained
 from vidinpaint.propagation.stranded_parts import drop_stranded
 from vidinpaint.propagation.thin_parts import come_and_go, thin_parts
@@ -43,9 +44,10 @@ class Propagate:
             propagate_once(pixels, unknown, flow, LENIENT, owned, strain, luma=at_rest.luma, bleeds=bleeds)
         else:
             strain = propagate(pixels, unknown, flow, owned, at_rest.luma)
+        luma = None if at_rest.luma is None else at_rest.luma[owned]
         if not flow.background:
-            luma = None if at_rest.luma is None else at_rest.luma[owned]
             drop_stranded(pixels[owned], moving[owned], unknown[owned], flow.cut(owned), strain[owned], luma)
+        drop_specks(moving[owned], unknown[owned], luma)
         source = at_rest.source[owned]
         source[moving[owned] & ~unknown[owned]] = Source.PROPAGATED
         more = (None if each is None else each[owned] for each in (doubted, strain, at_rest.luma))

@@ -12,7 +12,7 @@ def test_only_propagated_specks_go_and_their_luma_with_them() -> None:
     masks[0, 20, 20] = False
     expected = masks & ~box_masks(1, 30, 30, (8, 8, 4, 4))
     speck = box_masks(1, 30, 30, (16, 10, 1, 2))
-    unknown, luma = expected & ~speck, np.ones((1, 60, 60), np.uint16)
+    unknown, luma = expected & ~speck, np.ones((1, 60, 60), np.int16)
     drop_specks(masks, unknown, luma)
     assert np.array_equal(unknown, expected)
     assert np.array_equal(luma == NO_LUMA, speck.repeat(2, 1).repeat(2, 2))

@@ -23,10 +23,7 @@ PLAIN, SCENE = (0.2, 0.1, 0.05), 2.0
 compression makes vary; what is beside it varies so many times as much as the limit."""
 LARGEST = 3.0  # area of a panel relative to that of its letters; a plain road has more
 ON_IT = 0.75  # share of a mask that lies on an overlay, from which on it is meant for that
-CLOSE, CLINGING = (
-    12,
-    0.9,
-)  # pixels from the masks, and the share of a thing that is always so close, if it is the object's
+CLOSE, CLINGING = 12, 0.9  # pixels from the masks; share of a thing that is always so close, if it is the object's
 MARGIN = 2  # pixels around an overlay
 
 

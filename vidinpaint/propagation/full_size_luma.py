@@ -11,6 +11,7 @@ import numpy as np
 
 from vidinpaint.numerics.kernels import inner, kernel, run_in_ranges
 from vidinpaint.numerics.mask_pixels import MaskPixels
+from vidinpaint.numerics.resampling import repeated
 from vidinpaint.numerics.warping import corner, cubic_weights
 from vidinpaint.propagation.trace import Candidates
 
@@ -21,6 +22,11 @@ def luma_codes(luma: np.ndarray, block: int) -> np.ndarray:
     """int16 of luma float32 (H, W) in [0, 1], whose edge is repeated to complete the blocks."""
     codes = (luma * np.float32(WHITE) + np.float32(0.5)).astype(np.int16)
     return np.pad(codes, [(0, -side % block) for side in codes.shape], "edge")
+
+
+def forget_luma(luma: np.ndarray, blocks: np.ndarray) -> None:
+    """Make the luma of one frame unknown in some of its blocks, bool (h, w); in place."""
+    luma[repeated(blocks, len(luma) // len(blocks))] = NO_LUMA
 
 
 def propagate_luma(

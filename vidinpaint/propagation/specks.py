@@ -6,9 +6,8 @@ They have slipped through at the edge of somebody who passes. Synthesis would gr
 import numpy as np
 
 from vidinpaint.numerics.morphology import areas, closed
-from vidinpaint.numerics.resampling import repeated
 from vidinpaint.numerics.threads import in_threads
-from vidinpaint.propagation.full_size_luma import NO_LUMA
+from vidinpaint.propagation.full_size_luma import forget_luma
 
 SMALLEST = np.ones((3, 3), np.uint8)  # of what is kept between unknown pixels
 
@@ -24,6 +23,6 @@ def drop_specks(masks: np.ndarray, unknown: np.ndarray, luma: np.ndarray | None 
         specks = closed(unknown[t] & masks[t], SMALLEST) & masks[t] & ~unknown[t]
         unknown[t] |= specks
         if luma is not None:
-            luma[t][repeated(specks, luma.shape[1] // len(specks))] = NO_LUMA
+            forget_luma(luma[t], specks)
 
     in_threads(drop, np.flatnonzero(areas(unknown)).tolist())

@@ -16,7 +16,7 @@ from vidinpaint.numerics.channels import lengths
 from vidinpaint.numerics.morphology import dilate, parts_at
 from vidinpaint.numerics.resampling import repeated, shifted
 from vidinpaint.numerics.threads import in_threads, stacked
-from vidinpaint.propagation.full_size_luma import NO_LUMA
+from vidinpaint.propagation.full_size_luma import forget_luma
 
 # All lengths are in samples of the flow.
 MAX_SPEED = 1.0  # per frame, of what rests
@@ -55,7 +55,7 @@ def drop_stranded(
         unknown[t] |= dropped
         strain[t][way_in] = np.where(unknown[t][way_in], 0, np.iinfo(strain.dtype).max)
         if luma is not None:
-            luma[t][repeated(dropped, luma.shape[1] // len(dropped))] = NO_LUMA
+            forget_luma(luma[t], dropped)
 
     in_threads(drop, range(len(masks)))
 

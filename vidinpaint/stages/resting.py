@@ -9,11 +9,10 @@ from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.core.clip import Clip
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.window import Box, Window
-from vidinpaint.numerics.resampling import repeated
 from vidinpaint.planning.split_screen import screen_at
 from vidinpaint.planning.timeline import Timeline
 from vidinpaint.propagation.divider_line import continue_divider
-from vidinpaint.propagation.full_size_luma import NO_LUMA, luma_codes
+from vidinpaint.propagation.full_size_luma import NO_LUMA, forget_luma, luma_codes
 from vidinpaint.propagation.resting import propagate_at_rest, resting_places
 from vidinpaint.video.pixels.blocks import of_each_frame
 from vidinpaint.video.pixels.colour import luma_from_planes
@@ -65,7 +64,7 @@ def _full_size_luma(clip: Clip, crop: Box, masks: np.ndarray, block: int) -> np.
 
     def of_frame(t: int, frame: Clip) -> np.ndarray:
         luma = luma_codes(luma_from_planes(frame, crop)[0], block)
-        luma[repeated(masks[t], block)] = NO_LUMA
+        forget_luma(luma, masks[t])
         return luma
 
     return of_each_frame(of_frame, clip)

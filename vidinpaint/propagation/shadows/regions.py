@@ -16,8 +16,8 @@ from vidinpaint.propagation.shadows.along_object import along_object, centres_of
 from vidinpaint.propagation.shadows.features import BLOCK
 
 SURE, LASTING = 0.93, 0.45  # probabilities over some frames: of any shadow, and of a part that does not touch the masks
-LIKELY, POSSIBLE = 0.33, 0.08  # those in one frame; the second will do right beside the masks, and in breaks
 GOES_ON = 0.7  # the same of a shadow that was sure before or after: a short one is often hidden by the masks
+LIKELY, POSSIBLE = 0.33, 0.08  # those in one frame; the second will do right beside the masks, and in breaks
 AROUND = 20  # frames before and after
 BORROWED = 0.3  # share of their probabilities that the frames beside one lend to it
 CONTACT = 3  # pixels from the masks

@@ -64,6 +64,21 @@ def test_places_beside_something_that_moves_are_not_at_rest() -> None:
     assert resting[7].all()
 
 
+def test_strictly_what_has_moved_by_a_part_of_a_pixel_is_not_at_rest_but_what_is_noisy_is() -> None:
+    def stripes(shift: float) -> np.ndarray:
+        return 0.5 + 0.1 * np.sin(np.pi / 2 * (np.arange(20) - shift))[:, None]
+
+    frames, masks = np.stack([texture(H, W)] * T), np.zeros((T, H, W), bool)
+    frames[:, 30:50, 40:60] = stripes(0)
+    frames[8, 30:50, 40:60] = stripes(0.3)
+    frames = noisy(frames, 3)
+    assert resting_places(frames, masks)[8].all()
+    resting = resting_places(frames, masks, strict=True)
+    assert not resting[8, 30:50, 40:60].any()
+    assert resting[8, :, 80:].all()
+    assert resting[7].all()
+
+
 def test_a_camera_that_sways_does_not_rest_where_it_passes_its_typical_place() -> None:
     frames = pan(3, H, W, 1.0)[[0, 1, 2, 1] * (T // 4)]
     assert not resting_places(frames, passing_masks()).any()

@@ -8,6 +8,7 @@ view. Where it is, no motion needs to be estimated, and no trace through many fr
 import cv2
 import numpy as np
 
+from vidinpaint.numerics.edge_shift import EdgeShift
 from vidinpaint.numerics.kernels import kernel, run_in_ranges
 from vidinpaint.numerics.median import median_of_known
 from vidinpaint.numerics.morphology import dilate
@@ -17,6 +18,7 @@ from vidinpaint.numerics.threads import stacked
 SAMPLES = 21  # frames of which the typical picture is the median, spread over the window
 BLOCK = 9  # pixels averaged, so that grain cancels out
 MAX_DIFFERENCE = 4.0  # grey levels (of 255) that a block at rest may differ from the typical picture
+MAX_EDGE_SHIFT = 2.0  # the same of its `EdgeShift`: somebody who sits and talks moves by less than a pixel
 CLEAR = 6.0  # pixels between a place at rest and anything that moves, in addition to twice its depth in the mask
 MIN_EQUAL_SHARE = 0.5
 """Of the textured pixels, those that must show the typical picture; a crowd had .6, a moving camera at most .45."""
@@ -43,10 +45,11 @@ def propagate_at_rest(
     run_in_ranges(_fill, H, resting, pixels[:, :, None], unknown)
 
 
-def resting_places(frames: np.ndarray, masks: np.ndarray) -> np.ndarray:
+def resting_places(frames: np.ndarray, masks: np.ndarray, strict: bool = False) -> np.ndarray:
     """bool (T, H, W): where and when the typical picture is in view, also under the masks.
 
     frames float32 (T, H, W, 3) in [0, 1], masks bool (T, H, W), True = unknown. Pixels under masks are never read.
+    strict: whether motion of less than a pixel counts, too; under letters, flow follows that no better. Default: False
     """
 
     def grey(t: int) -> np.ndarray:
@@ -54,14 +57,16 @@ def resting_places(frames: np.ndarray, masks: np.ndarray) -> np.ndarray:
 
     samples = np.unique(np.linspace(0, len(frames) - 1, SAMPLES).astype(int))
     typical = median_of_known(stacked(grey, samples), masks[samples])
-    shown, view = typical >= 0, View(typical, ~dilate(typical < 0, 1))
+    shown, inside = typical >= 0, ~dilate(typical < 0, 1)
+    view, edge_shift = View(typical, inside), EdgeShift(typical, inside, BLOCK) if strict else None
 
     def rests(own: np.ndarray, t: int) -> bool:
         equal, shift = view.compared_with(own, shown & ~masks[t])
         return equal >= MIN_EQUAL_SHARE and shift <= MAX_SHIFT
 
     def of_frame(t: int) -> np.ndarray:
-        return _resting_in(own, shown & ~masks[t], typical) if rests(own := grey(t), t) else np.zeros_like(shown)
+        own = grey(t)
+        return _resting_in(own - typical, shown & ~masks[t], edge_shift) if rests(own, t) else np.zeros_like(shown)
 
     if not any(rests(grey(t), t) for t in samples[::2]):  # then it hardly does in enough of the others
         return np.zeros(masks.shape, bool)
@@ -70,11 +75,13 @@ def resting_places(frames: np.ndarray, masks: np.ndarray) -> np.ndarray:
     return resting
 
 
-def _resting_in(grey: np.ndarray, known: np.ndarray, typical: np.ndarray) -> np.ndarray:
-    """`resting_places` of one frame whose camera rests; known: in both pictures."""
-    share = cv2.blur(known.astype(np.float32), (BLOCK, BLOCK))
-    difference = np.abs(cv2.blur(np.where(known, grey - typical, np.float32(0)), (BLOCK, BLOCK)))
-    moving = known & (difference > MAX_DIFFERENCE * np.maximum(share, 0.25))
+def _resting_in(difference: np.ndarray, known: np.ndarray, edge_shift: EdgeShift | None) -> np.ndarray:
+    """`resting_places` of one frame whose camera rests, by its difference from the typical picture; known: in both."""
+    share = np.maximum(cv2.blur(known.astype(np.float32), (BLOCK, BLOCK)), 0.25)
+    difference = np.where(known, difference, np.float32(0))
+    moving = known & (np.abs(cv2.blur(difference, (BLOCK, BLOCK))) > MAX_DIFFERENCE * share)
+    if edge_shift:
+        moving |= known & (edge_shift(difference) > MAX_EDGE_SHIFT * share)
     if not moving.any():
         return np.ones(known.shape, bool)
     away, depth = (cv2.distanceTransform((~where).astype(np.uint8), cv2.DIST_L2, 3) for where in (moving, known))

@@ -14,6 +14,7 @@ from vidinpaint.planning.timeline import Timeline
 from vidinpaint.propagation.divider_line import continue_divider
 from vidinpaint.propagation.full_size_luma import NO_LUMA, forget_luma, luma_codes
 from vidinpaint.propagation.resting import propagate_at_rest, resting_places
+from vidinpaint.propagation.thin_parts import are_strokes
 from vidinpaint.video.pixels.blocks import of_each_frame
 from vidinpaint.video.pixels.colour import luma_from_planes
 
@@ -41,7 +42,9 @@ class PropagateAtRest:
         screen = screen_at(timeline.split_screens, window.start)
         if screen and screen.is_divider(crop, clip.width, clip.height):
             return _with_divider(canvas)
-        resting = resting_places(compensated, crop_mask)
+        if (crop_mask == crop_mask[0]).all():  # no frame shows what another one hides
+            return canvas
+        resting = resting_places(compensated, crop_mask, not are_strokes(crop_mask, clip.height // window.block))
         if (resting & crop_mask).any():
             unknown = crop_mask.copy()
             propagate_at_rest(compensated, unknown, resting, luma)

@@ -1,0 +1,24 @@
+"""`EdgeShift`: how much of the difference from a picture comes from its edges having moved by a part of a pixel.
+
+A thin line that moves is brighter on one side and darker on the other, which cancels out in a mean, as noise does. But
+unlike noise, that follows the gradient (Lucas and Kanade 1981; here for each axis by itself).
+"""
+
+import cv2
+import numpy as np
+
+PLAIN = 1.0  # squared grey levels per pixel that are added to those of the gradient: noise has no edges
+
+
+class EdgeShift:
+    """grey float32 (H, W) in 0..255; known bool (H, W): where its gradient counts; block: side of what is averaged."""
+
+    def __init__(self, grey: np.ndarray, known: np.ndarray, block: int) -> None:
+        self._block = block, block
+        self._slopes = [cv2.Sobel(grey, cv2.CV_32F, x, 1 - x, scale=0.125) * known for x in (1, 0)]
+        self._weights = [1 / np.sqrt(cv2.blur(slope * slope, self._block) + PLAIN) for slope in self._slopes]
+
+    def __call__(self, difference: np.ndarray) -> np.ndarray:
+        """float32 (H, W): the root mean square, in each block, of that part of a difference float32 (H, W)."""
+        across, down = (cv2.blur(slope * difference, self._block) for slope in self._slopes)
+        return cv2.magnitude(across * self._weights[0], down * self._weights[1])

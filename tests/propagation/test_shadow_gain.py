@@ -65,9 +65,16 @@ def test_inpainted_pixels_are_kept_where_they_show_the_ground() -> None:
     truth, ground, objects = GROUND[0], np.ones((H, W), bool), np.zeros((H, W), bool)
     inpainted = truth.copy()
     inpainted[:, 100:] = 1 - texture(H, 100, seed=5)
-    share = lifted_share(truth * np.float32(0.97), inpainted, ground, objects, 1.0)
+    share = lifted_share(truth * np.float32(0.97), inpainted, np.full((H, W), 0.6, np.float32), ground, objects, 1.0)
     assert not share[..., :80].any()
     assert share[..., 120:].min() > 0.99
+
+
+def test_the_ring_that_a_soft_gain_leaves_of_a_sharp_shadow_does_not_replace_them() -> None:
+    truth, ground, shadow = GROUND[0], np.ones((H, W), bool), np.ones((H, W), np.float32)
+    shadow[30:50, 60:90] = 0.5
+    gain = cv2.GaussianBlur(shadow, (0, 0), 1.5)
+    assert not lifted_share(truth * (shadow / gain)[..., None], truth, gain, ground, ~ground, 1.0).any()
 
 
 def test_what_only_the_shadow_has_seen_stays() -> None:

@@ -24,7 +24,7 @@ def darkened(where: np.ndarray, gain: float = 0.6, ground: np.ndarray = GROUND) 
 
 
 def found_in(frames: np.ndarray, masks: np.ndarray = MASKS, reach: int = W) -> np.ndarray:
-    return find_shadows(frames, masks, Ground.of(frames, masks, np.zeros_like(masks)), reach, True) & ~masks
+    return find_shadows(frames, masks, Ground.of(frames, masks, np.zeros_like(masks)), H, reach / H, True) & ~masks
 
 
 @pytest.mark.parametrize("gain", [0.05, 0.5, 0.65, 0.8])

@@ -74,7 +74,9 @@ def test_a_racket_is_a_part_though_it_moves_over_the_ground_like_a_passer_by() -
     ground, masks = pan(20, H, W, 4.0), box_masks(20, H, W, (50, 20, 40, 80))
     racket = box_masks(20, H, W, (90, 40, 13, 40))
     frames = np.where((racket | masks)[..., None], pan(20, H, W, 0.0, seed=5), ground)
-    assert missed_parts(frames, masks, Ground.of(frames, masks, np.zeros_like(masks)))[racket].mean() > 0.9
+    assert (
+        missed_parts(frames, masks, Ground.of(frames, masks, np.zeros_like(masks)), masks.shape[1])[racket].mean() > 0.9
+    )
 
 
 def waving(camera: float) -> tuple[np.ndarray, np.ndarray, np.ndarray]:
@@ -90,7 +92,7 @@ def waving(camera: float) -> tuple[np.ndarray, np.ndarray, np.ndarray]:
 @pytest.mark.parametrize("camera", [0.0, 1.0])
 def test_the_hand_of_somebody_who_never_leaves_her_place_is_found(camera: float) -> None:
     frames, masks, hand = waving(camera)
-    parts = missed_parts(frames, masks, Ground.of(frames, masks, np.zeros_like(masks)))
+    parts = missed_parts(frames, masks, Ground.of(frames, masks, np.zeros_like(masks)), masks.shape[1])
     assert parts[hand].mean() > 0.9
     assert parts.sum() < 3 * hand.sum()
 

@@ -19,13 +19,14 @@ FEW = 0.002  # of the masks; where no more is found near the limit of the reach,
 HARDLY = 0.01  # of the pixels that are compared; so few are not worth a second way to their background
 
 
-def missed_parts(frames: np.ndarray, masks: np.ndarray, ground: Ground) -> np.ndarray:
+def missed_parts(frames: np.ndarray, masks: np.ndarray, ground: Ground, height: int) -> np.ndarray:
     """bool (T, h, w): what touches the masks, and differs from the background that other frames show there.
 
     frames  float32 (T, h, w, 3) RGB in [0, 1], of the same exposure
     masks   bool (T, h, w), True = the object
+    height  pixels of the picture, of which the frames may be a part
     """
-    found, searched, reach = np.zeros_like(masks), np.ones_like(masks), round(REACH * masks.shape[1])
+    found, searched, reach = np.zeros_like(masks), np.ones_like(masks), round(REACH * height)
     others = apart(passing_by(ground.around, masks | ground.covered, ground.planes), masks)
     for _ in range(ROUNDS):
         joined = masks | found

@@ -51,28 +51,38 @@ def resting_places(frames: np.ndarray, masks: np.ndarray, strict: bool = False) 
     frames float32 (T, H, W, 3) in [0, 1], masks bool (T, H, W), True = unknown. Pixels under masks are never read.
     strict: whether motion of less than a pixel counts, too; under letters, flow follows that no better. Default: False
     """
-
-    def grey(t: int) -> np.ndarray:
-        return cv2.cvtColor(frames[t], cv2.COLOR_RGB2GRAY) * np.float32(255)
-
     samples = np.unique(np.linspace(0, len(frames) - 1, SAMPLES).astype(int))
-    typical = median_of_known(stacked(grey, samples), masks[samples])
+    typical = median_of_known(stacked(lambda t: _grey(frames[t]), samples), masks[samples])
     shown, inside = typical >= 0, ~dilate(typical < 0, 1)
     view, edge_shift = View(typical, inside), EdgeShift(typical, inside, BLOCK) if strict else None
 
     def rests(own: np.ndarray, t: int) -> bool:
-        equal, shift = view.compared_with(own, shown & ~masks[t])
-        return equal >= MIN_EQUAL_SHARE and shift <= MAX_SHIFT
+        return _rests(view, own, shown & ~masks[t])
 
     def of_frame(t: int) -> np.ndarray:
-        own = grey(t)
+        own = _grey(frames[t])
         return _resting_in(own - typical, shown & ~masks[t], edge_shift) if rests(own, t) else np.zeros_like(shown)
 
-    if not any(rests(grey(t), t) for t in samples[::2]):  # then it hardly does in enough of the others
+    if not any(rests(_grey(frames[t]), t) for t in samples[::2]):  # then it hardly does in enough of the others
         return np.zeros(masks.shape, bool)
     resting = stacked(of_frame, range(len(frames)))
     resting &= np.count_nonzero(resting.any((1, 2))) > min(len(frames) // 2, LASTING)
     return resting
+
+
+def camera_rests(frames: np.ndarray, masks: np.ndarray) -> bool:
+    """Whether it does from the first frame to the last; for the parameters see `resting_places`."""
+    view, samples = View(_grey(frames[0]), ~dilate(masks[0], 1)), np.linspace(0, len(frames) - 1, SAMPLES).astype(int)
+    return all(_rests(view, _grey(frames[t]), ~masks[t]) for t in samples[::2])
+
+
+def _rests(view: View, grey: np.ndarray, known: np.ndarray) -> bool:
+    equal, shift = view.compared_with(grey, known)
+    return equal >= MIN_EQUAL_SHARE and shift <= MAX_SHIFT
+
+
+def _grey(frame: np.ndarray) -> np.ndarray:
+    return cv2.cvtColor(frame, cv2.COLOR_RGB2GRAY) * np.float32(255)
 
 
 def _resting_in(difference: np.ndarray, known: np.ndarray, edge_shift: EdgeShift | None) -> np.ndarray:

@@ -33,7 +33,7 @@ from vidinpaint.stages.uses_inpainters import (
     image_synthesis,
     inpainter_classes,
 )
-from vidinpaint.stages.wider_view import frames_in_view, pieces
+from vidinpaint.stages.wider_view import crops_in_view, frames_in_view, pieces
 from vidinpaint.video.interlacing.reader import deinterlacing
 from vidinpaint.video.pixels.colour import rgb_from_planes
 from vidinpaint.video.readers import Reader
@@ -145,7 +145,9 @@ def _with_shadows(
 
     def hidden_in(number: int) -> Arrays:
         group, seen = searches[number]
-        shadows = search.recent.of(seen, lambda: search(pieces(reader, masks, plan.pts, *seen)))
+        shadows = search.recent.of(
+            seen, lambda: search(pieces(reader, masks, plan.pts, *seen), crops_in_view(plan, seen))
+        )
         return [shadows.beside(index, found[index]).hidden for index in group]
 
     for (group, _), hidden in zip(searches, steps("shadows", hidden_in, range(len(searches)))):

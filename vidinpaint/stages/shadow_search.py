@@ -1,8 +1,9 @@
 """`ShadowSearch`: finds what belongs to an object beside its masks, in windows and around reference frames alike."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import astuple, dataclass
 from itertools import count, repeat
+from math import ceil
 
 import numpy as np
 
@@ -10,12 +11,13 @@ from vidinpaint.core.clip import Clip
 from vidinpaint.core.window import Box
 from vidinpaint.masks.masks import Masks
 from vidinpaint.numerics.channels import channel_min
-from vidinpaint.numerics.morphology import dilate
+from vidinpaint.numerics.morphology import bounding_box, dilate
 from vidinpaint.numerics.threads import in_threads, one_opencv_thread, stacked
 from vidinpaint.overlays.of_clip import Overlays
 from vidinpaint.propagation.exposure import Levels
 from vidinpaint.propagation.in_front.find import things_in_front
 from vidinpaint.propagation.missed_parts import missed_parts
+from vidinpaint.propagation.resting import camera_rests
 from vidinpaint.propagation.shadows.ground import Ground
 from vidinpaint.propagation.shadows.search import find_shadows, gain_of
 from vidinpaint.propagation.shadows.upright_picture import UprightPicture
@@ -28,6 +30,7 @@ IN_SHADOW, MARGIN = 0.985, 2  # gain below which a shadow is removed, and small 
 OVERLAP = 8  # small pixels of the masks that go with what is found: they are wider than the large ones, or cracks stay
 ACROSS = 7  # small pixels that a shadow is taken to go on under something that covers it
 MISSED = 8  # small pixels beside tracked masks in which a shadow may hide a part that they have missed
+BEYOND = 16  # small pixels around the crops and the masks that are searched with them
 
 
 @dataclass(frozen=True)
@@ -63,11 +66,16 @@ class ShadowSearch:
         """bool (T, H, W): what has a shadow, of the masks bool (T, H, W) from the frame `first` on."""
         return self.objects.read(first, first + len(masks)) if self.objects else masks
 
-    def __call__(self, pieces: Iterable[tuple[Clip, np.ndarray]]) -> SmallShadows:
-        """Of two or more consecutive frames, in pieces with their masks bool (T, H, W), True = inpaint."""
-        picture = self.picture
+    def __call__(self, pieces: Iterable[tuple[Clip, np.ndarray]], crops: Box | None = None) -> SmallShadows:
+        """Of two or more consecutive frames, in pieces with their masks bool (T, H, W), True = inpaint.
+
+        crops  only this box of the frames is inpainted, so that it is enough to search around it. Default: all
+        """
         with one_opencv_thread():
-            first, exposure, (whole, masks, drawn, others) = self._small(pieces)
+            first, exposure, small = self._small(pieces)
+            picture = self._around(crops, *small[:2]) if crops else self.picture
+            whole, masks, drawn, others = map(picture.seen, small)
+            del small  # large
             covered = others | picture.seen(self.overlays.covered(first, first + len(masks), picture.size))
             frames = whole.copy() if covered.any() else whole
             ground = Ground.of(frames, masks, covered)
@@ -82,12 +90,23 @@ class ShadowSearch:
         gain = None if gain is None else picture.stored(gain, 1)
         return SmallShadows(first, found, shade, gain, exposure, in_front, self.drawn)
 
+    def _around(self, crops: Box, frames: np.ndarray, masks: np.ndarray) -> UprightPicture:
+        """The part of the picture that holds the crops, and all masks of the small frames.
+
+        A camera that moves needs all of it: in a part, the ground was followed worse, and false shadows were found.
+        """
+        box = Box(*(ceil(self.picture.scale * each) for each in astuple(crops)))
+        part = self.picture.part(box.union(bounding_box(np.asarray(masks.any(0))) or box), BEYOND)
+        is_enough = part != self.picture and camera_rests(self.picture.seen(frames), self.picture.seen(masks))
+        return part if is_enough else self.picture
+
     def _beside(self, frames: np.ndarray, masks: np.ndarray, ground: Ground) -> tuple[np.ndarray, np.ndarray | None]:
         """What is removed with the masks; a shadow whose gain is known is not among it. And that gain, or None."""
-        found, gain = missed_parts(frames, masks, ground) if self.tracked else np.zeros_like(masks), None
+        height = self.picture.height
+        found, gain = missed_parts(frames, masks, ground, height) if self.tracked else np.zeros_like(masks), None
         if self.has_shadow and masks.any():
-            shadows = find_shadows(frames, masks, ground, round(self.reach * self.picture.height), self.ground_only)
-            gain = gain_of(shadows, frames, masks, ground)
+            shadows = find_shadows(frames, masks, ground, height, self.reach, self.ground_only)
+            gain = gain_of(shadows, frames, masks, ground, height)
             if gain is None:
                 found |= shadows
         if ground.covered.any():  # what was interpolated is a shadow where one, or its object, is beside it
@@ -96,7 +115,7 @@ class ShadowSearch:
         return found | masks & dilate(found, OVERLAP, "square"), gain
 
     def _small(self, pieces: Iterable[tuple[Clip, np.ndarray]]) -> tuple[int, Levels, list[np.ndarray]]:
-        """The index of the first frame, the exposure, and the `_small_frame` of all: upright, and in one exposure."""
+        """The index of the first frame, the exposure, and the `_small_frame` of all, in one exposure."""
         size, firsts, small, thumbnails = self.picture.size, [], [], []
 
         for clip, masks in pieces:
@@ -108,7 +127,7 @@ class ShadowSearch:
         pictures = [stacked(np.asarray, each) for each in zip(*small)]
         exposure = exposure_of(thumbnails, with_vignetting=True)
         exposure.placed(Box(0, 0, *size), size, size[::-1]).level(pictures[0])
-        return firsts[0], exposure, [*map(self.picture.seen, pictures)]
+        return firsts[0], exposure, pictures
 
 
 def _small_frame(

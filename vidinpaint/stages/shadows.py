@@ -13,7 +13,7 @@ from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box, Plan, Window
 from vidinpaint.masks.fit import MaskFit
 from vidinpaint.masks.masks import Masks
-from vidinpaint.numerics.channels import per_channel
+from vidinpaint.numerics.channels import channel_mean, per_channel
 from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.numerics.resampling import block_any, repeated
 from vidinpaint.numerics.threads import in_threads
@@ -29,7 +29,7 @@ from vidinpaint.stages.exposure import MatchExposure
 from vidinpaint.stages.found_shadows import Shadows
 from vidinpaint.stages.recent_shadows import RecentShadows
 from vidinpaint.stages.shadow_search import ShadowSearch
-from vidinpaint.stages.wider_view import frames_in_view, pieces, wider_view
+from vidinpaint.stages.wider_view import crops_in_view, frames_in_view, pieces, wider_view
 from vidinpaint.video.interlacing.reader import deinterlacing
 from vidinpaint.video.pixels.blocks import rgb_in_blocks
 from vidinpaint.video.pixels.colour import luma_from_planes, luma_of
@@ -122,7 +122,7 @@ class FindShadows:
         frames = frames_in_view(shadow_search.objects or masks, plan, window)
         reader = deinterlacing(reader, timeline.field_delays, masks.read)
         view = wider_view(reader, masks, plan.pts, frames, clip, object_mask)
-        found = shadow_search.recent.of(frames, lambda: shadow_search(view))
+        found = shadow_search.recent.of(frames, lambda: shadow_search(view, crops_in_view(plan, frames)))
         return found.beside(clip.first, object_mask)
 
 
@@ -178,8 +178,9 @@ class LiftShadow:
 
         def lift(t: int) -> None:
             gain, inpainted = cv2.resize(gains[t], (clip.width, clip.height))[crop.slices], with_grain.pixels[t]
-            lifted, ground = np.minimum(pixels[t] / gain[::block, ::block], 1), source[t].astype(bool) & ~objects[t]
-            share = lifted_share(lifted, inpainted, ground, objects[t], clip.width / block / gains.shape[2])
+            in_blocks, scale = gain[::block, ::block], clip.width / block / gains.shape[2]
+            lifted, ground = np.minimum(pixels[t] / in_blocks, 1), source[t].astype(bool) & ~objects[t]
+            share = lifted_share(lifted, inpainted, channel_mean(in_blocks), ground, objects[t], scale)
             pixels[t] = inpainted + per_channel(share) * (lifted - inpainted)
             source[t][share > 0.5] = Source.UNBLENDED
             if luma is not None:

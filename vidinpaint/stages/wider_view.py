@@ -4,13 +4,14 @@ Windows of large frames are short, and the ground under a slow shadow may show i
 """
 
 from collections.abc import Iterator
+from functools import reduce
 from itertools import pairwise
 
 import numpy as np
 
 from vidinpaint.core.clip import Clip
 from vidinpaint.core.ranges import Range
-from vidinpaint.core.window import Plan, Window
+from vidinpaint.core.window import Box, Plan, Window
 from vidinpaint.masks.masks import Masks
 from vidinpaint.video.readers import Reader
 
@@ -26,6 +27,13 @@ def frames_in_view(masks: Masks, plan: Plan, window: Window) -> Range:
     missing = max(0, FRAMES - (last - first))
     after = min(stop - last, missing - min(first - start, missing // 2))
     return first - min(first - start, missing - after), last + after
+
+
+def crops_in_view(plan: Plan, frames: Range) -> Box | None:
+    """The box around the crops of all windows whose own frames are among these; None if there are none."""
+    start, stop = frames
+    crops = [crop for one in plan.windows if start <= one.start and one.stop <= stop for crop in one.crops]
+    return reduce(Box.union, crops) if crops else None
 
 
 def wider_view(

@@ -4,7 +4,9 @@ import numpy as np
 import pytest
 
 from tests.detection.text.subtitles import HEIGHT, WIDTH, background, blend, footage, text_layer
+from vidinpaint.core.window import Box
 from vidinpaint.detection.detection import draw
+from vidinpaint.detection.text.moving import Chain
 from vidinpaint.masks.sources.text import Text
 
 FRAMES = 50
@@ -49,6 +51,13 @@ def test_tickers_are_masked_although_no_frame_shows_them_whole() -> None:
         truth = strips[frame][1][..., 0] > 0.02
         assert (masks[frame] & truth).sum() >= 0.95 * truth.sum()
         assert (masks[frame] & ~truth).sum() <= 0.05 * truth.size
+
+
+@pytest.mark.parametrize(("last", "is_overlay"), [((273, 111), True), ((275, 104), False)])
+def test_the_shaking_of_a_camera_in_the_hand_is_no_even_motion(last: tuple[int, int], is_overlay: bool) -> None:
+    """The second case is a coin on a plain table, which was taken for credits."""
+    places = [(12 * number, Box(*corner, 55, 51)) for number, corner in enumerate([(273, 99), (271, 105), last])]
+    assert Chain(places, 0.9).is_overlay == is_overlay
 
 
 def test_a_subtitle_that_stays_across_a_cut_does_not_move() -> None:

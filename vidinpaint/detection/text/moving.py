@@ -80,10 +80,11 @@ class Chain:
     @property
     def is_overlay(self) -> bool:
         """Whether it moves evenly along one axis, and not with the scene."""
-        steps = (max(abs(one.x - other.x), abs(one.y - other.y)) for (_, one), (_, other) in pairwise(self.places))
-        if sum(step >= LEAST for step in steps) + 1 < PLACES:  # the two frames at a cut may show it at one place
-            return False
         x, y = self.velocity
+        onward = (np.sign(x), 0) if abs(x) > abs(y) else (0, np.sign(y))  # a camera in the hand moves to and fro
+        steps = np.diff([(box.x, box.y) for _, box in self.places], axis=0) @ onward
+        if np.count_nonzero(steps >= LEAST) + 1 < PLACES:  # the two frames at a cut may show it at one place
+            return False
         even = all(
             max(abs(self.box_at(at)[0] - box.x), abs(self.box_at(at)[1] - box.y)) <= EVEN for at, box in self.places
         )

@@ -5,7 +5,10 @@ import pytest
 
 from tests.scenes import box_masks, pan
 from vidinpaint.numerics.morphology import dilate
+from vidinpaint.propagation.shadows.features import ShadowFeatures
 from vidinpaint.propagation.shadows.ground import Ground
+from vidinpaint.propagation.shadows.network import EVERY, HINT
+from vidinpaint.propagation.shadows.regions import shadow_regions
 from vidinpaint.propagation.shadows.search import find_shadows
 
 T, H, W, SPEED = 20, 150, 280, 4
@@ -68,6 +71,20 @@ NO_SHADOWS = {
 @pytest.mark.parametrize("what", NO_SHADOWS)
 def test_other_dark_things_stay(what: str) -> None:
     assert not found_in(NO_SHADOWS[what]).any()
+
+
+def test_without_a_hint_of_a_shadow_few_frames_are_looked_at(monkeypatch: pytest.MonkeyPatch) -> None:
+    seen, of_frame = [], ShadowFeatures.of_frame
+    monkeypatch.setattr(ShadowFeatures, "of_frame", lambda self, t: seen.append(t) or of_frame(self, t))
+    found_in(GROUND)
+    assert sorted(seen) == [0, 4, 8, 12, 16, 19]
+
+
+def test_the_frames_between_those_cannot_make_a_shadow_sure() -> None:
+    probabilities = np.ones((T, H // 2, W // 2), np.float32)
+    assert shadow_regions(probabilities, MASKS, True).any()
+    probabilities[::EVERY] = probabilities[-1] = HINT
+    assert not shadow_regions(probabilities, MASKS, True).any()
 
 
 def test_gaps_in_a_mask_without_a_shadow_stay() -> None:

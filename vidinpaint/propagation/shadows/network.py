@@ -8,14 +8,21 @@ from threading import get_ident
 
 import numpy as np
 
-from vidinpaint.numerics.threads import stacked
+from vidinpaint.numerics.threads import in_threads, stacked
 from vidinpaint.propagation.shadows.features import CHANNELS, OBJECT, ShadowFeatures
 from vidinpaint.weights.catalogue import SHADOWS
 from vidinpaint.weights.tiled_network import STRIDE, TiledNetwork
 
+EVERY, HINT = 4, 0.6
+"""Frames between those that are tried first, and the probability that one of them must reach: without that, the others
+could not make a shadow sure, see `shadow_regions`."""
 
-def shadow_probabilities(features: ShadowFeatures) -> np.ndarray:
-    """float32 (T, h, w), in the blocks of the features; 0 on the object. Raises WeightsError for a damaged file."""
+
+def shadow_probabilities(features: ShadowFeatures) -> np.ndarray | None:
+    """float32 (T, h, w), in the blocks of the features; 0 on the object. None without a `HINT` of any shadow.
+
+    Raises WeightsError for a damaged file.
+    """
     network_of = cache(lambda thread: TiledNetwork(SHADOWS, "our network 'shadows'", CHANNELS, 1))
 
     def of_frame(t: int) -> np.ndarray:
@@ -25,4 +32,9 @@ def shadow_probabilities(features: ShadowFeatures) -> np.ndarray:
         logits = network_of(get_ident())(np.moveaxis(padded, 0, 2))[above:, :, 0]
         return np.asarray((1 + np.tanh(logits / 2)) / 2 * (1 - planes[OBJECT]))
 
-    return stacked(of_frame, range(len(features.centres)))
+    frames = range(len(features.centres))
+    first = [*frames[:-1:EVERY], frames[-1]]
+    tried = dict(zip(first, in_threads(of_frame, first)))
+    if max(one.max() for one in tried.values()) < HINT:
+        return None
+    return stacked(lambda t: tried[t] if t in tried else of_frame(t), frames)

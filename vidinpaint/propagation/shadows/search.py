@@ -26,7 +26,8 @@ def find_shadows(
     height  pixels of the picture, of which the frames may be a part
     """
     features = ShadowFeatures(frames, masks, ground.in_blocks(masks, BLOCK), ground.covered)
-    found = shadow_regions(shadow_probabilities(features), masks, ground_only)
+    probabilities = shadow_probabilities(features)
+    found = np.zeros_like(masks) if probabilities is None else shadow_regions(probabilities, masks, ground_only)
     decided = found | repeated(features.uncovered, BLOCK, *masks.shape[1:])
     found |= shadow_stubs(frames, masks, decided, round(NEAR * height))
     return np.asarray(found & dilate(masks, round(reach * height), "square"))

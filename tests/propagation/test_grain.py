@@ -110,3 +110,11 @@ def test_a_moving_camera_has_no_noise_to_measure() -> None:
     mostly = flow(3)
     mostly.forward[:, :24, 40:70] = 0  # an error of the flow
     assert add_grain(given, 0, (0, 0), 1, 0, mostly) is given
+
+
+@pytest.mark.parametrize("level", [0.0, 2.0])
+def test_fine_texture_that_drifts_slowly_is_no_noise(level: float) -> None:
+    y, x = np.mgrid[:H, :W]
+    frames = np.stack([0.5 + 0.2 * np.sin(x + 0.1 * t) * np.sin(y) for t in range(T)])[..., None].repeat(3, 3)
+    noise = measure_noise(grainy(frames, level), MASKS)
+    assert (255 * np.sqrt(noise.variance) if noise else 0) == pytest.approx(level, abs=0.3)

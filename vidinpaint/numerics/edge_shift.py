@@ -1,7 +1,7 @@
 """`EdgeShift`: how much of the difference from a picture comes from its edges having moved by a part of a pixel.
 
 A thin line that moves is brighter on one side and darker on the other, which cancels out in a mean, as noise does. But
-unlike noise, that follows the gradient (Lucas and Kanade 1981; here for each axis by itself).
+unlike noise, that follows the gradient (Lucas and Kanade 1981, An Iterative Image Registration Technique).
 """
 
 import cv2
@@ -15,10 +15,15 @@ class EdgeShift:
 
     def __init__(self, grey: np.ndarray, known: np.ndarray, block: int) -> None:
         self._block = block, block
-        self._slopes = [cv2.Sobel(grey, cv2.CV_32F, x, 1 - x, scale=0.125) * known for x in (1, 0)]
-        self._weights = [1 / np.sqrt(cv2.blur(slope * slope, self._block) + PLAIN) for slope in self._slopes]
+        x, y = (cv2.Sobel(grey, cv2.CV_32F, axis, 1 - axis, scale=0.125) * known for axis in (1, 0))
+        xx, xy, yy = self._mean(x * x) + PLAIN, self._mean(x * y), self._mean(y * y) + PLAIN
+        self._slopes, self._common = (x, y), xy / xx  # the share of the first slope that the second one repeats
+        self._weights = 1 / np.sqrt(xx), 1 / np.sqrt(np.maximum(yy - self._common * xy, PLAIN))
 
     def __call__(self, difference: np.ndarray) -> np.ndarray:
         """float32 (H, W): the root mean square, in each block, of that part of a difference float32 (H, W)."""
-        across, down = (cv2.blur(slope * difference, self._block) for slope in self._slopes)
-        return cv2.magnitude(across * self._weights[0], down * self._weights[1])
+        across, down = (self._mean(slope * difference) for slope in self._slopes)
+        return cv2.magnitude(across * self._weights[0], (down - self._common * across) * self._weights[1])
+
+    def _mean(self, values: np.ndarray) -> np.ndarray:
+        return cv2.blur(values, self._block)

@@ -18,6 +18,7 @@ from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.window import Box
 from vidinpaint.numerics.channels import channel_mean, per_channel, pixels_where
+from vidinpaint.numerics.edge_shift import EdgeShift
 from vidinpaint.numerics.morphology import bounding_box, dilate
 from vidinpaint.numerics.resampling import block_means, enlarged
 from vidinpaint.numerics.threads import copied, in_threads
@@ -173,7 +174,15 @@ def _around(
         return None
     region = _bounds(ring)
     difference = pixels[pair + 1][region] - pixels[pair][region]
-    return difference, ring[region], _variance(difference, ring[region])
+    variance = _variance(difference, ring[region]) - _of_motion(pixels[pair : pair + 2, *region], ring[region])
+    return difference, ring[region], np.maximum(variance, 0)
+
+
+def _of_motion(pair: np.ndarray, counts: np.ndarray) -> np.ndarray:
+    """float32 (H, W): the variance between two frames that a slow zoom or drift causes in fine texture."""
+    first, second = channel_mean(pair) * np.float32(255)
+    shift = EdgeShift((first + second) / 2, counts, PLACE)(second - first) / 255
+    return np.asarray(np.square(shift) / np.maximum(cv2.blur(counts.astype(np.float32), (PLACE, PLACE)), 1e-3))
 
 
 def _resting(flow: FlowPair, pair: int, shape: tuple[int, ...]) -> np.ndarray:

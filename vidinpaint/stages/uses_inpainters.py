@@ -12,6 +12,7 @@ from vidinpaint.core.errors import SettingError
 from vidinpaint.core.registry import build, load, names
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.inpainters.exemplar.patchmatch import CuratedPatches, PatchMatch
+from vidinpaint.inpainters.exemplar.plain_bars import continue_bars
 from vidinpaint.inpainters.exemplar.repeats import with_repeats
 from vidinpaint.inpainters.interface import ImageInpainter, VideoInpainter, inpaint_array
 from vidinpaint.inpainters.pde.coherence import Coherence
@@ -84,6 +85,10 @@ class _Synthesis:
 
     def __call__(self, image: np.ndarray, mask: np.ndarray) -> np.ndarray:
         inpainter = self.inpainter
+        if type(inpainter) is PatchMatch and inpainter.lines:
+            image, mask = continue_bars(image, mask)
+            if not mask.any():
+                return image
         if self.curation and type(inpainter) is PatchMatch:
             patches = partial(inpaint_array, CuratedPatches(inpainter), image, mask)
             result = with_repeats(patches, image, mask) if inpainter.repeats else patches()

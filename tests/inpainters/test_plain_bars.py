@@ -5,7 +5,9 @@ import pytest
 
 import vidinpaint
 from tests.scenes import texture
+from vidinpaint.inpainters.auto import Auto
 from vidinpaint.inpainters.exemplar.plain_bars import continue_bars
+from vidinpaint.inpainters.interface import inpaint_array
 
 PAGE = np.full((90, 140, 3), 254, np.uint8)
 PAGE[25:40], PAGE[40], PAGE[52:] = (247, 249, 250), 238, (60, 62, 60)
@@ -18,6 +20,11 @@ def test_faint_bars_come_back_exactly_in_a_clip(turns: int) -> None:
     page, mask = np.rot90(PAGE, turns), np.rot90(MASK, turns)
     result = vidinpaint.inpaint(np.stack([page * ~mask[..., None]] * 2), np.stack([mask] * 2))
     assert (result == page).all()
+
+
+def test_and_in_a_single_picture() -> None:
+    page = PAGE / np.float32(255)
+    assert np.allclose(inpaint_array(Auto(), page * ~MASK[..., None], MASK), page)
 
 
 def test_other_regions_stay_masked_and_are_not_read() -> None:

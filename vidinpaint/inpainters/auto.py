@@ -17,6 +17,7 @@ import numpy as np
 from vidinpaint.core.settings import setting
 from vidinpaint.core.window import Box
 from vidinpaint.inpainters.exemplar.patchmatch import PatchMatch
+from vidinpaint.inpainters.exemplar.plain_bars import continue_bars
 from vidinpaint.inpainters.exemplar.pyramid import touching
 from vidinpaint.inpainters.interface import ImageInpainter
 from vidinpaint.inpainters.pde.coherence import Coherence
@@ -45,7 +46,8 @@ class Auto(ImageInpainter):
 
     def inpaint(self, image: np.ndarray, mask: np.ndarray) -> np.ndarray:
         """See `ImageInpainter`."""
-        methods, remaining, result = self.method_indices(image, mask), mask, image
+        result, remaining = continue_bars(image, mask)
+        methods = self.method_indices(result, remaining)
         for index, method in enumerate(METHODS):
             region = methods == index
             if region.any():

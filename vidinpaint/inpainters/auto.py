@@ -6,7 +6,7 @@ are plain, that is, if neighbouring pixels hardly ever differ by more than `plai
 All other regions, textured or crossed by edges, are inpainted with patches of the same image (`patchmatch`); they come
 first, so that the thin regions beside them see completed surroundings. When to use: it is the default; choose a method
 yourself if you know the content better. docs/choosing-a-method.md has the measurements behind the two thresholds. Cost:
-that of the methods that are used.
+that of the methods that are used. Before all of them, the plain bars of a screenshot are continued (`plain_bars.py`).
 """
 
 from dataclasses import dataclass

@@ -35,6 +35,12 @@ def test_other_regions_stay_masked_and_are_not_read() -> None:
     assert np.allclose(result[MASK], page[MASK])
 
 
+def test_a_thin_line_across_a_wide_mask_is_no_outlier() -> None:
+    page, mask = PAGE.repeat(4, 1) / np.float32(255), MASK.repeat(4, 1)
+    page[:, 280] = 0.5
+    assert np.array_equal(continue_bars(page, mask)[1], mask)
+
+
 @pytest.mark.parametrize("what", ["a line across", "a corner", "texture", "no bar", "the edge of the picture"])
 def test_no_bars(what: str) -> None:
     page, mask = PAGE / np.float32(255), MASK.copy()

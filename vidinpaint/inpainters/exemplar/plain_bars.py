@@ -12,6 +12,7 @@ from vidinpaint.numerics.laplace import push_pull
 
 AROUND = 8  # pixels around the box of a region that are compared
 MAX_DEVIATION, OUTLIERS = 1.5 / 255, 0.005  # of a pixel from the colour of its line; share that may deviate more
+MAX_OUTLIER = 5 / 255  # of those; a thin line across a wide mask has few pixels, too
 MIN_STEP = 2 / 255  # between two lines; without one, the place is plain, and may have a faint texture
 
 
@@ -36,10 +37,10 @@ def _rows(pixels: np.ndarray, unknown: np.ndarray) -> np.ndarray | None:
         return None
     colours = (pixels[:, :1] + pixels[:, -1:]) / 2
     deviation = np.where(unknown[..., None], np.float32(0), pixels - colours)
-    if np.mean(np.abs(deviation[~unknown]) > MAX_DEVIATION) > OUTLIERS:
+    sizes = np.abs(deviation[~unknown])
+    if sizes.max() > MAX_OUTLIER or np.mean(sizes > MAX_DEVIATION) > OUTLIERS:
         return None
     if np.abs(np.diff(colours, axis=0)).max(initial=0) < MIN_STEP:
         return None
-    return np.asarray(
-        np.clip(colours + push_pull(np.ascontiguousarray(deviation), np.ascontiguousarray(~unknown)), 0, 1)
-    )
+    smooth = push_pull(np.ascontiguousarray(deviation), np.ascontiguousarray(~unknown))
+    return np.asarray(np.clip(colours + smooth, 0, 1))

@@ -10,7 +10,7 @@ import numpy as np
 
 from vidinpaint.checking.measures import RING, Motion
 from vidinpaint.core.flow_pair import FlowPair
-from vidinpaint.numerics.channels import lengths
+from vidinpaint.numerics.channels import grey_levels, lengths
 from vidinpaint.numerics.morphology import bounding_box, dilate
 from vidinpaint.numerics.resampling import warped
 from vidinpaint.numerics.threads import one_opencv_thread
@@ -39,10 +39,7 @@ def is_moving_texture(frames: np.ndarray, masks: np.ndarray, flow: FlowPair, mot
         return False
     box = box.expanded(RING, RING, *hidden.shape[::-1])
     ring, chosen = ring[box.slices], np.linspace(0, len(frames) - 1 - LATER, SAMPLES).astype(int)
-    now, following, later = (
-        [255 * cv2.cvtColor(frames[t + ahead, *box.slices], cv2.COLOR_RGB2GRAY) for t in chosen]
-        for ahead in (0, 1, LATER)
-    )
+    now, following, later = ([grey_levels(frames[t + ahead, *box.slices]) for t in chosen] for ahead in (0, 1, LATER))
     change = _change(now, following, ring)
     wandering = np.percentile(np.std([cv2.blur(grey, COARSE)[ring] for grey in now], 0), 90)
     least = max(MIN_CHANGE, MIN_UNEXPLAINED * change, float(wandering) / MAX_WANDERING)

@@ -26,7 +26,7 @@ from vidinpaint.flow.reaching_out import reaching_out
 from vidinpaint.flow.static_pairs import static_pairs
 from vidinpaint.flow.trajectory_completion import NO_GUESS, join_sides
 from vidinpaint.flow.unreliable_flow import NEAR, unreliable_flow
-from vidinpaint.numerics.channels import lengths
+from vidinpaint.numerics.channels import grey_levels, lengths
 from vidinpaint.numerics.laplace import interpolate_in_place
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import in_threads, stacked
@@ -131,7 +131,7 @@ def _by_trajectories(
 ) -> FlowPair:
     """The flow after `under_mask`."""
     forward, backward, still = around
-    ahead, behind = under_mask(forward, backward, masks, stacked(_grey_levels, frames), guess)
+    ahead, behind = under_mask(forward, backward, masks, stacked(grey_levels, frames), guess)
     ahead[still] = behind[still] = 0
     if inertia:
         add_inertia(ahead, behind, masks, still)
@@ -297,11 +297,6 @@ def _own_motion(
     np.subtract(planar_fields(planes_behind, height, width), behind, out=coming[1:])
     leaving[-1], coming[0] = coming[-1], leaving[0]
     return leaving, coming
-
-
-def _grey_levels(frame: np.ndarray) -> np.ndarray:
-    """float32 (H, W) in 0..255."""
-    return np.asarray(cv2.cvtColor(frame, cv2.COLOR_RGB2GRAY) * np.float32(255))
 
 
 def _flow_pair(forward: np.ndarray, backward: np.ndarray, still: np.ndarray) -> FlowPair:

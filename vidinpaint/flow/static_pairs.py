@@ -5,6 +5,7 @@ from itertools import groupby
 import cv2
 import numpy as np
 
+from vidinpaint.numerics.channels import grey_levels
 from vidinpaint.numerics.median import median
 from vidinpaint.numerics.threads import in_threads
 
@@ -19,16 +20,13 @@ def static_pairs(frames: np.ndarray, masks: np.ndarray) -> np.ndarray:
     frames float32 (T, H, W, 3) in [0, 1], masks bool (T, H, W).
     """
 
-    def grey(t: int) -> np.ndarray:
-        return cv2.cvtColor(frames[t], cv2.COLOR_RGB2GRAY) * np.float32(255)
-
     def still(pair: int) -> bool:
         if _clearly_differ(frames[pair : pair + 2], masks[pair : pair + 2]):
             return False
         both = ~(masks[pair] | masks[pair + 1])
         if not both.any():
             return False
-        difference = np.where(both, grey(pair + 1) - grey(pair), np.float32(0))
+        difference = np.where(both, grey_levels(frames[pair + 1]) - grey_levels(frames[pair]), np.float32(0))
         np.subtract(difference, median(difference[both]), out=difference, where=both)
         block = np.abs(cv2.blur(difference, (BLOCK, BLOCK)))
         if block.max() > STILL:

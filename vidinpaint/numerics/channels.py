@@ -42,6 +42,11 @@ def _write_extreme(values, sign, result):  # type: ignore[no-untyped-def]
         result[k] = sign * max(sign * values[3 * k], sign * values[3 * k + 1], sign * values[3 * k + 2])
 
 
+def grey_levels(frame: np.ndarray) -> np.ndarray:
+    """float32 (H, W) in 0..255, by BT.601, of a frame float32 (H, W, 3) RGB in [0, 1]."""
+    return cv2.cvtColor(frame, cv2.COLOR_RGB2GRAY) * np.float32(255)
+
+
 def lengths(motion: np.ndarray) -> np.ndarray:
     """float32 (...) of vectors (..., 2)."""
     return np.asarray(np.abs(np.ascontiguousarray(motion, np.float32).view(np.complex64)[..., 0]))

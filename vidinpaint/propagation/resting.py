@@ -8,6 +8,7 @@ view. Where it is, no motion needs to be estimated, and no trace through many fr
 import cv2
 import numpy as np
 
+from vidinpaint.numerics.channels import grey_levels
 from vidinpaint.numerics.edge_shift import EdgeShift
 from vidinpaint.numerics.kernels import kernel, run_in_ranges
 from vidinpaint.numerics.median import median_of_known
@@ -52,19 +53,16 @@ def resting_places(frames: np.ndarray, masks: np.ndarray, strict: bool = False) 
     strict: whether motion of less than a pixel counts, too; under letters, flow follows that no better. Default: False
     """
     samples = np.unique(np.linspace(0, len(frames) - 1, SAMPLES).astype(int))
-    typical = median_of_known(stacked(lambda t: _grey(frames[t]), samples), masks[samples])
+    typical = median_of_known(stacked(lambda t: grey_levels(frames[t]), samples), masks[samples])
     shown, inside = typical >= 0, ~dilate(typical < 0, 1)
     view, edge_shift = View(typical, inside), EdgeShift(typical, inside, BLOCK) if strict else None
 
-    def rests(own: np.ndarray, t: int) -> bool:
-        return _rests(view, own, shown & ~masks[t])
-
     def of_frame(t: int) -> np.ndarray:
-        own = _grey(frames[t])
-        return _resting_in(own - typical, shown & ~masks[t], edge_shift) if rests(own, t) else np.zeros_like(shown)
+        own, known = grey_levels(frames[t]), shown & ~masks[t]
+        return _resting_in(own - typical, known, edge_shift) if _rests(view, own, known) else np.zeros_like(shown)
 
-    if not any(rests(_grey(frames[t]), t) for t in samples[::2]):  # then it hardly does in enough of the others
-        return np.zeros(masks.shape, bool)
+    if not any(_rests(view, grey_levels(frames[t]), shown & ~masks[t]) for t in samples[::2]):
+        return np.zeros(masks.shape, bool)  # the camera hardly rests in enough of the other frames
     resting = stacked(of_frame, range(len(frames)))
     resting &= np.count_nonzero(resting.any((1, 2))) > min(len(frames) // 2, LASTING)
     return resting
@@ -72,17 +70,14 @@ def resting_places(frames: np.ndarray, masks: np.ndarray, strict: bool = False) 
 
 def camera_rests(frames: np.ndarray, masks: np.ndarray) -> bool:
     """Whether it does from the first frame to the last; for the parameters see `resting_places`."""
-    view, samples = View(_grey(frames[0]), ~dilate(masks[0], 1)), np.linspace(0, len(frames) - 1, SAMPLES).astype(int)
-    return all(_rests(view, _grey(frames[t]), ~masks[t]) for t in samples[::2])
+    view = View(grey_levels(frames[0]), ~dilate(masks[0], 1))
+    samples = np.linspace(0, len(frames) - 1, SAMPLES).astype(int)
+    return all(_rests(view, grey_levels(frames[t]), ~masks[t]) for t in samples[::2])
 
 
 def _rests(view: View, grey: np.ndarray, known: np.ndarray) -> bool:
     equal, shift = view.compared_with(grey, known)
     return equal >= MIN_EQUAL_SHARE and shift <= MAX_SHIFT
-
-
-def _grey(frame: np.ndarray) -> np.ndarray:
-    return cv2.cvtColor(frame, cv2.COLOR_RGB2GRAY) * np.float32(255)
 
 
 def _resting_in(difference: np.ndarray, known: np.ndarray, edge_shift: EdgeShift | None) -> np.ndarray:

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 import cv2
 import numpy as np
 
+from vidinpaint.numerics.channels import grey_levels
 from vidinpaint.numerics.same_view import compare_views
 
 MAX_WIDTH = 640  # pixels; features are detected in frames scaled down to this width
@@ -52,7 +53,7 @@ class ShotFrame:
     @classmethod
     def of(cls, index: int, pixels: np.ndarray, mask: np.ndarray, passing: np.ndarray | None = None) -> "ShotFrame":
         """Detect the features of a frame outside its mask."""
-        grey: np.ndarray = cv2.cvtColor(pixels, cv2.COLOR_RGB2GRAY) * np.float32(255)
+        grey = grey_levels(pixels)
         known: np.ndarray = (~mask).astype(np.uint8)
         scale = min(1.0, MAX_WIDTH / grey.shape[1])
         if scale < 1:

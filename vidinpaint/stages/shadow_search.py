@@ -1,9 +1,8 @@
 """`ShadowSearch`: finds what belongs to an object beside its masks, in windows and around reference frames alike."""
 
 from collections.abc import Iterable
-from dataclasses import astuple, dataclass
+from dataclasses import dataclass
 from itertools import count, repeat
-from math import ceil
 
 import numpy as np
 
@@ -95,7 +94,7 @@ class ShadowSearch:
 
         A camera that moves needs all of it: in a part, the ground was followed worse, and false shadows were found.
         """
-        box = Box(*(ceil(self.picture.scale * each) for each in astuple(crops)))
+        box = self.picture.small(crops)
         part = self.picture.part(box.union(bounding_box(np.asarray(masks.any(0))) or box), BEYOND)
         is_enough = part != self.picture and camera_rests(self.picture.seen(frames), self.picture.seen(masks))
         return part if is_enough else self.picture

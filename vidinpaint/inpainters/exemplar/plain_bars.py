@@ -42,5 +42,4 @@ def _rows(pixels: np.ndarray, unknown: np.ndarray) -> np.ndarray | None:
         return None
     if np.abs(np.diff(colours, axis=0)).max(initial=0) < MIN_STEP:
         return None
-    smooth = push_pull(np.ascontiguousarray(deviation), np.ascontiguousarray(~unknown))
-    return np.asarray(np.clip(colours + smooth, 0, 1))
+    return np.asarray(np.clip(colours + push_pull(deviation, ~unknown), 0, 1))

@@ -4,7 +4,7 @@ The ground is below an object, but phones store their pictures sideways; and bla
 that stands still.
 """
 
-from dataclasses import dataclass, replace
+from dataclasses import astuple, dataclass, replace
 from math import ceil
 
 import numpy as np
@@ -41,6 +41,10 @@ class UprightPicture:
     def height(self) -> int:
         """Of the upright picture, in small pixels."""
         return self.turn.size(self.box.width, self.box.height)[1]
+
+    def small(self, box: Box) -> Box:
+        """A box of the frames, in the small frames as they are stored."""
+        return Box(*(ceil(self.scale * each) for each in astuple(box)))
 
     def part(self, wanted: Box, margin: int) -> "UprightPicture":
         """Only a box of the small frames as they are stored, with a margin; all of the picture if that is `MOST`."""

@@ -39,6 +39,13 @@ def test_the_gain_of_each_colour_is_found(shadows: np.ndarray) -> None:
     assert found[~dilate(shadows | MASKS, 16)].min() > 0.99
 
 
+def test_a_darker_speck_does_not_take_the_place_of_the_shadow() -> None:
+    true, speck = soft(STEADY, (0.75, 0.75, 0.75)), soft(ellipses(55, 30, [5] * T, 5), (0.5, 0.5, 0.5))
+    found = shadow_gain(GROUND * true * speck, MASKS, AT_REST, REACH)
+    assert found is not None
+    assert np.abs(found - true)[STEADY & ~dilate(MASKS, 3)].mean() < 0.06
+
+
 @pytest.mark.parametrize("why", ["no shadow", "too dark", "it jumps", "it is the ground's", "no masks", "no ground"])
 def test_there_is_no_gain(why: str) -> None:
     jumping = np.stack([np.roll(shadow, 14 * (t * t % 5 - 2), (0, 1)) for t, shadow in enumerate(STEADY)])

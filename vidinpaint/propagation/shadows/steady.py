@@ -5,6 +5,8 @@ are solved by iteratively reweighted least squares. The idea of separating what 
 Weiss 2001, Deriving intrinsic images from image sequences.
 """
 
+from collections.abc import Iterator
+
 import cv2
 import numpy as np
 
@@ -17,13 +19,14 @@ from vidinpaint.propagation.shadows.shadow_model import ShadowModel
 CELL, MAX_NODES = 4.0, 1000  # pixels between the nodes of the grid, at least, and about how many there are at most
 SMOOTHNESS, SPARSITY = 10.0, 1.0  # cost of the total variation of the logarithm, and of the logarithm itself
 ROUNDS = 5
+PARTS = 4  # dark ones, of which one is taken for the shadow
 
 
 def steady_shadow(changes: GroundChanges, masks: np.ndarray) -> ShadowModel:
     """The one that fits best, bound to the centre of the masks bool (T, H, W)."""
     centres = np.array([centre_of_mass(mask) if mask.any() else (0, 0) for mask in masks], np.float64)
     grid = _Grid(changes.before - centres[changes.frame], changes.after - centres[changes.frame + 1])
-    logarithm = _darkest_part(_solved(grid, changes))
+    logarithm = _shadow_alone(_solved(grid, changes), grid, changes)
     darkest = float(logarithm.mean(-1).min())
     return ShadowModel(grid.change(logarithm), darkest, lambda t: grid.in_frame(logarithm, centres[t], masks.shape[1:]))
 
@@ -99,13 +102,24 @@ def _add_equations(nodes, shares, change, weights, matrix, sums):  # type: ignor
                 matrix[nodes[point, i], nodes[point, j]] += weight * shares[point, j]
 
 
-def _darkest_part(logarithm: np.ndarray) -> np.ndarray:
-    """The shadow alone, without what else is steady around an object that the camera follows, such as vignetting."""
-    grey = logarithm.mean(-1)
-    beside = float(np.median(grey))
-    depth = grey - beside
-    core = parts_at(depth == depth.min(), depth < depth.min() / 4)
-    part = dilate(core, 2, "square")
-    if core[[0, -1]].any() or core[:, [0, -1]].any():  # it goes on beyond the reach
-        return np.zeros_like(logarithm)
-    return np.where(part[..., None], np.minimum(logarithm - beside, 0), 0)
+def _shadow_alone(logarithm: np.ndarray, grid: _Grid, changes: GroundChanges) -> np.ndarray:
+    """The dark part that explains most of the changes; 0 if it goes on beyond the reach.
+
+    Other things are steady around an object that the camera follows, such as vignetting. And where something moves by
+    itself, or few points tell, a few nodes may be darker than the shadow.
+    """
+    logarithm = logarithm - np.median(logarithm.mean(-1))
+
+    def only(core: np.ndarray) -> np.ndarray:
+        return np.where(dilate(core, 2, "square")[..., None], np.minimum(logarithm, 0), 0)
+
+    core = min(_dark_parts(logarithm.mean(-1)), key=lambda core: float(changes.cost(grid.change(only(core))).sum()))
+    return np.zeros_like(logarithm) if core[[0, -1]].any() or core[:, [0, -1]].any() else only(core)
+
+
+def _dark_parts(depth: np.ndarray) -> Iterator[np.ndarray]:
+    """bool (rows, columns): what is a quarter as deep around the deepest node, then around the deepest of the rest."""
+    for _ in range(PARTS):
+        core = parts_at(depth == depth.min(), depth < depth.min() / 4)
+        yield core
+        depth = np.where(core, 0, depth)

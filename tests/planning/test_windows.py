@@ -263,3 +263,34 @@ def test_blocks_can_be_asked_for_to_save_time(longest: int, thick: bool, block: 
     frames, settings = (WIDTH, HEIGHT, FRAME_BYTES), WindowSettings(longest=longest)
     (window,) = make_windows([(0, 9)], _in_frames((0, 9)), *frames, settings, are_thick=lambda _: thick)
     assert window.block == block
+
+
+def _ball(rests_from: int = 120, speed: int = 4) -> Masks:
+    """It crosses the frame diagonally."""
+    ways = [speed * min(frame, rests_from) for frame in range(120)]
+    return Masks({frame: (Box(20 + way, 20 + way // 2, 20, 20),) for frame, way in enumerate(ways)})
+
+
+def test_a_ball_gets_short_windows_with_small_crops() -> None:
+    windows = _windows([(0, 120)], _ball(), length=120, memory=4000)
+    assert _owned(windows) == [(start, start + 24) for start in range(0, 120, 24)]
+    assert _read(windows)[1] == (18, 54)
+    assert max(window.crop_pixels for window in windows) < 120 * WIDTH * HEIGHT / 10
+
+
+def test_where_it_rests_the_window_is_long_and_reads_all_of_its_context() -> None:
+    windows = _windows([(0, 120)], _ball(rests_from=48, speed=10), length=120, memory=4000)
+    assert _owned(windows) == [(0, 24), (24, 48), (48, 120)]
+    assert windows[-1].read_start == 28
+
+
+def test_a_thing_that_is_no_faster_than_the_picture_keeps_its_long_window() -> None:
+    """It may stand still before a camera that pans, and hide the same all the time."""
+    settings, pan = WindowSettings(memory=4000), np.full(120, 4 / HEIGHT, np.float32)
+    assert len(make_windows([(0, 120)], _ball(), WIDTH, HEIGHT, FRAME_BYTES, settings, pan)) == 1
+
+
+def test_a_long_shadow_must_pass_as_well() -> None:
+    ball, settings = _ball(), WindowSettings(memory=4000)
+    room = Masks({frame: (Box(box.x, box.y, 100, 60),) for frame, (box,) in ball.frames.items()})
+    assert len(make_windows([(0, 120)], ball, WIDTH, HEIGHT, FRAME_BYTES, settings, room=room)) == 1

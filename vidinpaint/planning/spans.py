@@ -52,6 +52,9 @@ def split_evenly(start: int, stop: int, length: int, slack: int) -> list[Range]:
     Up to length + slack frames stay one range: a window without neighbours reads no context.
     """
     total = stop - start
-    count = 1 if total <= length + slack else math.ceil(total / length)
-    edges = [start + total * index // count for index in range(count + 1)]
-    return list(pairwise(edges))
+    return split_into(start, stop, 1 if total <= length + slack else math.ceil(total / length))
+
+
+def split_into(start: int, stop: int, count: int) -> list[Range]:
+    """Divides start:stop into so many ranges, whose lengths differ by at most one."""
+    return list(pairwise(start + (stop - start) * index // count for index in range(count + 1)))

@@ -17,7 +17,8 @@ from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box, Window
 from vidinpaint.flow.downscaling import LARGE_CROPS, LONGEST, downscaling_steps, longest_side
 from vidinpaint.planning.crops import find_crops
-from vidinpaint.planning.spans import Span, find_spans, split_at_gaps
+from vidinpaint.planning.passing import are_passing, divided_by_passing
+from vidinpaint.planning.spans import Span, find_spans, split_at_gaps, split_into
 from vidinpaint.planning.split_screen import SplitScreen, screen_at
 
 log = logging.getLogger(__name__)
@@ -31,6 +32,10 @@ FREE_SHARE, LEAST_MEMORY = 2 / 3, 400.0  # of what is free, below which windows 
 LARGE_MEMORY, LONG_ENOUGH = 2000.0, 24
 """Where no limit is given, windows of large frames take at most so many 1e6 bytes, as long as they keep so many frames:
 other programs, and other workers, need memory, too."""
+PASSING_CONTEXT = 6  # frames, where masks pass quickly; 10 and 14 measured no better
+SMALL, WORTHWHILE = 400.0, 0.7
+"""Windows of more than so many 1e6 bytes are shortened where masks pass quickly, if that leaves at most this share of
+the crops' pixels: in smaller crops, motion is followed a little worse."""
 SHORT = 64  # frames; rather than be shorter for want of memory, windows of large frames are inpainted in blocks
 LONGEST_IN_BLOCKS = 1280  # longer side of a frame that is not halved any more: 720 lines only lost detail
 LONGEST_WITH_SMALL_CROPS = 2560
@@ -143,6 +148,10 @@ def window_bytes(window: Window, frame_bytes: int, width: int, height: int) -> i
     return FRAME_COPIES // 2 * frames + (crop_bytes // block**2 + FULL_SIZE_BYTES) * window.crop_pixels
 
 
+def _pixels(windows: Sequence[Window]) -> int:
+    return sum(window.crop_pixels for window in windows)
+
+
 @dataclass(frozen=True)
 class _Planner:
     masks: MaskBoxes
@@ -172,7 +181,27 @@ class _Planner:
     def windows(self, shot: int, start: int, stop: int) -> Iterator[Window]:
         """The windows of one shot, not numbered yet, each as long as `length` and `memory` allow."""
         for span in find_spans(self._masked(start, stop), start):
-            yield from self._span_windows(shot, span, start, stop)
+            yield from self._along_the_way(self._span_windows(shot, span, start, stop), start, stop)
+
+    def _along_the_way(self, windows: list[Window], start: int, stop: int) -> list[Window]:
+        """The large windows of a span or, if that is worthwhile, short ones wherever its masks pass quickly."""
+        first, last, block = windows[0].start, windows[-1].stop, max(window.block for window in windows)
+        if last - first < 2 * LONG_ENOUGH or not _pixels(windows) or max(map(self._bytes, windows)) <= SMALL * 1e6:
+            return windows
+        pieces = divided_by_passing(split_into(first, last, (last - first) // LONG_ENOUGH), self._pass_in)
+        if len(pieces) == 1:
+            return windows
+        brief = replace(self, settings=replace(self.settings, context=min(self.settings.context, PASSING_CONTEXT)))
+        short: list[Window] = []
+        for piece, passing in pieces:
+            short += (brief if passing else self)._longest(windows[0].shot, (*piece, True), start, stop, block)[0]
+        return short if _pixels(short) <= WORTHWHILE * _pixels(windows) else windows
+
+    def _pass_in(self, first: int, last: int) -> bool:
+        """Whether the masks do, and their shadows, which are only looked for then."""
+        shifts = np.zeros(last - first) if self.motion is None else self.motion[first:last] * self.height
+        kinds = (self.masks, self.room) if self.room else (self.masks,)
+        return all(are_passing(list(map(masks.boxes, range(first, last))), shifts) for masks in kinds)
 
     def _masked(self, start: int, stop: int) -> list[bool]:
         return [bool(self.masks.boxes(index)) for index in range(start, stop)]

@@ -33,9 +33,9 @@ LARGE_MEMORY, LONG_ENOUGH = 2000.0, 24
 """Where no limit is given, windows of large frames take at most so many 1e6 bytes, as long as they keep so many frames:
 other programs, and other workers, need memory, too."""
 PASSING_CONTEXT = 6  # frames, where masks pass quickly; 10 and 14 measured no better
-SMALL, WORTHWHILE = 400.0, 0.7
-"""Windows of more than so many 1e6 bytes are shortened where masks pass quickly, if that leaves at most this share of
-the crops' pixels: in smaller crops, motion is followed a little worse."""
+SMALL, WORTHWHILE = 400.0, 0.6
+"""Windows of more than so many 1e6 bytes are shortened where masks pass quickly, if the largest one keeps at most this
+share of its pixels: in smaller crops, motion is followed a little worse."""
 SHORT = 64  # frames; rather than be shorter for want of memory, windows of large frames are inpainted in blocks
 LONGEST_IN_BLOCKS = 1280  # longer side of a frame that is not halved any more: 720 lines only lost detail
 LONGEST_WITH_SMALL_CROPS = 2560
@@ -148,8 +148,10 @@ def window_bytes(window: Window, frame_bytes: int, width: int, height: int) -> i
     return FRAME_COPIES // 2 * frames + (crop_bytes // block**2 + FULL_SIZE_BYTES) * window.crop_pixels
 
 
-def _pixels(windows: Sequence[Window]) -> int:
-    return sum(window.crop_pixels for window in windows)
+def _are_worthwhile(short: Sequence[Window], long: Sequence[Window]) -> bool:
+    """Whether they need much less memory, and no more work."""
+    few, many = ([window.crop_pixels for window in windows] for windows in (short, long))
+    return max(few) <= WORTHWHILE * max(many) and sum(few) <= sum(many)
 
 
 @dataclass(frozen=True)
@@ -186,7 +188,7 @@ class _Planner:
     def _along_the_way(self, windows: list[Window], start: int, stop: int) -> list[Window]:
         """The large windows of a span or, if that is worthwhile, short ones wherever its masks pass quickly."""
         first, last, block = windows[0].start, windows[-1].stop, max(window.block for window in windows)
-        if last - first < 2 * LONG_ENOUGH or not _pixels(windows) or max(map(self._bytes, windows)) <= SMALL * 1e6:
+        if last - first < 2 * LONG_ENOUGH or not windows[0].crops or max(map(self._bytes, windows)) <= SMALL * 1e6:
             return windows
         pieces = divided_by_passing(split_into(first, last, (last - first) // LONG_ENOUGH), self._pass_in)
         if len(pieces) == 1:
@@ -195,7 +197,7 @@ class _Planner:
         short: list[Window] = []
         for piece, passing in pieces:
             short += (brief if passing else self)._longest(windows[0].shot, (*piece, True), start, stop, block)[0]
-        return short if _pixels(short) <= WORTHWHILE * _pixels(windows) else windows
+        return short if _are_worthwhile(short, windows) else windows
 
     def _pass_in(self, first: int, last: int) -> bool:
         """Whether the masks do, and their shadows, which are only looked for then."""

@@ -10,7 +10,8 @@ Two ways of finding it count equally, because each misses other parts:
   GrabCut (Rother et al. 2004) with the features of `PictureFeatures` in place of colours.
 
 A part that stays spoils a removal more than some background that goes. So where little of the box is found, and the
-views of the network disagree about that, the middle of the box is taken to be the object instead.
+views of the network disagree about that, the middle of the box is taken to be the object instead. And where the
+mask ends far from one side of the box, `left_out_ends` looks for more of it.
 """
 
 import cv2
@@ -19,6 +20,7 @@ import numpy as np
 from vidinpaint.core.window import Box
 from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.numerics.resampling import as_square
+from vidinpaint.tracking.left_out_ends import left_out_ends
 from vidinpaint.tracking.picture_features import GRID, PictureFeatures
 from vidinpaint.tracking.target_model import TargetModel
 from vidinpaint.tracking.view import on_grid
@@ -78,7 +80,8 @@ class ObjectInBox:
         if _fit(found) < FILLS and np.mean([_similarity(view > 0.5, found) for view in views]) < AGREES:
             expected = np.maximum(outstanding, _middle(box))
             found = expected + self._only_inside(picture, box, expected) > 1
-        return found if found.any() else filled_ellipse(box)
+        reached = _reached(found)
+        return found | left_out_ends(picture, box, found, reached) if reached else filled_ellipse(box)
 
     def _view(self, picture: np.ndarray, box: Box, margin: float, side: int) -> np.ndarray:
         """float32 (box.height, box.width), 0 to 1: the object, as the network sees it with a margin around the box."""
@@ -146,13 +149,15 @@ def _stretched(probable: np.ndarray) -> np.ndarray:
 
 def _fit(found: np.ndarray) -> float:
     """0 to 1: how much of its frame the box around the large parts of a mask fills."""
-    count, labels, statistics, _ = cv2.connectedComponentsWithStats(found.astype(np.uint8))
+    reached = _reached(found)
+    return reached.area / found.size if reached else 0.0
+
+
+def _reached(found: np.ndarray) -> Box | None:
+    """The box around the large parts of a mask; None if it is empty."""
+    _, labels, statistics, _ = cv2.connectedComponentsWithStats(found.astype(np.uint8))
     areas = statistics[1:, cv2.CC_STAT_AREA]
-    if count < 2:
-        return 0.0
-    large = np.concatenate([[False], areas >= SMALL_PART * areas.max()])
-    around = bounding_box(large[labels])
-    return around.area / found.size if around else 0.0
+    return bounding_box(np.concatenate([[False], areas >= SMALL_PART * areas.max(initial=0)])[labels])
 
 
 def filled_ellipse(box: Box) -> np.ndarray:

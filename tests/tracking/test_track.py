@@ -87,6 +87,16 @@ def test_something_else_that_comes_instead_is_not_the_object() -> None:
 
 
 @pytest.mark.slow
+def test_its_twin_that_was_there_all_the_time_is_not_followed_when_it_has_left() -> None:
+    frames, truth = flying_ball([(50 - 9 * t, 60) for t in range(18)])
+    with_twin, twin = flying_ball([(140 - t, 50) for t in range(18)])
+    frames[twin] = with_twin[twin]
+    found = masks_of(frames, KeyMask(0, truth[0]))
+    assert similarity(found[3], truth[3]) > 0.7
+    assert not any(found[t].any() for t in range(9, 18))
+
+
+@pytest.mark.slow
 def test_something_alike_that_touches_it_is_not_added() -> None:
     frames, truth = flying_ball([(60 + 2 * t, 45) for t in range(24)])
     for t in range(24):
@@ -128,6 +138,15 @@ def test_a_faint_speck_is_not_taken_for_the_object(monkeypatch: pytest.MonkeyPat
     monkeypatch.setattr(ObjectInBox, "_view", lambda *_: speck)
     monkeypatch.setattr(object_in_box, "LOOKS", 0.5)  # a drawn ball differs more from its ground than real things do
     assert ObjectInBox()(frames[0], Box(35, 35, 38, 38))[truth[0]].mean() > 0.5
+
+
+def test_a_cap_that_the_network_misses_is_told_by_the_box(monkeypatch: pytest.MonkeyPatch) -> None:
+    frames, truth = flying_ball([(54, 64)])
+    box = Box(35, 35, 38, 48)
+    frames[0, 36:49, 47:61] = 0, 170, 200
+    monkeypatch.setattr(ObjectInBox, "_view", lambda *_: truth[0][box.slices].astype(np.float32))
+    monkeypatch.setattr(ObjectInBox, "_only_inside", lambda *arguments: arguments[-1])
+    assert ObjectInBox()(frames[0], box)[36:47, 47:61].mean() > 0.9
 
 
 def test_a_box_in_which_nothing_stands_out_gives_an_ellipse() -> None:

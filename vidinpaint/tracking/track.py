@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from functools import partial
 
 import cv2
 import numpy as np
@@ -9,6 +10,7 @@ import numpy as np
 from vidinpaint.core.window import Box
 from vidinpaint.detection.footage import Footage
 from vidinpaint.tracking.follower import Follower
+from vidinpaint.tracking.look_alikes import LookAlikes
 from vidinpaint.tracking.mask_network import MaskNetwork
 from vidinpaint.tracking.picture_features import PictureFeatures
 from vidinpaint.tracking.pictures import Pictures
@@ -91,21 +93,25 @@ def _followed(
     """The packed masks of consecutive frames beside a key, in either direction."""
     if not frames:
         return {}
-    network, picture = MaskNetwork(), pictures[key.frame]
-    follower, found, areas = Follower(recogniser, network, picture, reduced_mask(key.mask, picture.shape)), {}, {}
-    for number, frame in enumerate(frames):
-        picture = pictures[frame]
-        probable = follower.step(picture)
+    network, step = MaskNetwork(), frames.step
+    key_mask = reduced_mask(key.mask, pictures.size[::-1])
+    follower, areas = Follower(recogniser, network, pictures[key.frame], key_mask), {}
+    found: dict[int, bytes] = {}
+
+    def way_back(frame: int, mask: np.ndarray) -> Iterator[tuple[int, np.ndarray]]:
+        returning = Follower(recogniser, network, pictures[frame], mask)
+        return returning.way(pictures, range(frame - step, key.frame - step, -step))
+
+    look_alikes = LookAlikes(key.frame, lambda t: key_mask if t == key.frame else _unpacked(found[t]), way_back)
+    for frame in frames:
+        probable = follower.step(pictures[frame], partial(look_alikes.is_one, frame))
         found[frame], areas[frame] = _packed(probable), area(probable)
-        returning = None
-        for before in reversed(frames[:number]):  # it may have come back, or from behind something, some frames ago
-            if areas[before] > HIDDEN * areas[frame] or not areas[frame]:
-                break
-            returning = returning or Follower(recogniser, network, picture, probable)
-            earlier = returning.step(pictures[before])
-            if area(earlier) <= areas[before]:
-                break
-            found[before], areas[before] = _packed(earlier), area(earlier)
+        hidden = HIDDEN * areas[frame]
+        if areas.get(frame - step, np.inf) < hidden:  # it may have come back, or from behind something, some frames ago
+            for before, earlier in way_back(frame, probable):
+                if areas.get(before, np.inf) >= min(hidden, area(earlier)):
+                    break
+                found[before], areas[before] = _packed(earlier), area(earlier)
         footage.progress(1)
     return found
 

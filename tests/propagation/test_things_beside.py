@@ -41,6 +41,16 @@ def test_neither_is_a_child_who_walks_past_though_it_touches_the_object_for_some
     assert not ThingsBeside(frames, GROUND, MASKS, ~MASKS).missed_parts().any()
 
 
+def test_neither_is_a_hand_that_was_known_to_pass_by_before_it_came_to_rest_beside_the_object() -> None:
+    hand = np.zeros_like(MASKS)
+    for t in range(T):
+        hand[t, 50:58, max(90, 99 - 3 * t) :][:, :20] = True
+    passing = hand & (np.arange(T) < 2)[:, None, None]
+    frames = np.where((hand | MASKS)[..., None], OBJECT, GROUND)
+    assert ThingsBeside(frames, GROUND, MASKS, ~MASKS & ~passing).missed_parts().any()
+    assert not ThingsBeside(frames, GROUND, MASKS, ~MASKS & ~passing, passing).missed_parts().any()
+
+
 def test_neither_is_something_apart_from_it() -> None:
     assert not found(box_masks(T, H, W, (110, 40, 8, 12))).any()
 
@@ -109,3 +119,13 @@ def test_a_faint_part_is_found_and_a_large_faint_shadow_hides_no_foot() -> None:
     racket, foot, shadow = (box_masks(T, H, W, box) for box in ((90, 35, 8, 8), (62, 70, 8, 12), (50, 70, 50, 20)))
     frames = GROUND + np.float32(0.04) * (racket | shadow)[..., None] + np.float32(0.3) * foot[..., None]
     assert ThingsBeside(frames, GROUND, MASKS, ~MASKS).missed_parts()[racket | foot].mean() > 0.9
+
+
+def test_flow_that_drifts_before_a_resting_camera_hides_no_hand() -> None:
+    """Somebody who moves nearby drags the flow along a little, and that added up over the frames."""
+    frames, masks, hand = waving(0.0)
+    ground = Ground.of(frames, masks, np.zeros_like(masks))
+    ground.around.forward[..., 0], ground.around.backward[..., 0], ground.around.still[:] = 0.9, -0.9, False
+    parts = missed_parts(frames, masks, ground, H)
+    assert parts[hand].mean() > 0.9
+    assert parts.sum() < 2.5 * hand.sum()

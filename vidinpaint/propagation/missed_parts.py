@@ -3,12 +3,13 @@
 import cv2
 import numpy as np
 
+from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.flow.estimate import background_flow, passing_by
 from vidinpaint.numerics.channels import pixels_where
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.propagation.propagate import STRICT, propagate_once
-from vidinpaint.propagation.resting import propagate_at_rest
+from vidinpaint.propagation.resting import camera_rests, propagate_at_rest
 from vidinpaint.propagation.shadows.ground import Ground
 from vidinpaint.propagation.things_beside import ThingsBeside, apart
 from vidinpaint.propagation.usual_background import usual_background
@@ -33,7 +34,7 @@ def missed_parts(frames: np.ndarray, masks: np.ndarray, ground: Ground, height: 
         near = dilate(joined, reach)
         wanted = near & searched & ~joined & ~others
         pixels, missing = _background(frames, ground, joined | others, near | others, wanted)
-        found |= ThingsBeside(frames, pixels, joined, wanted & ~missing).missed_parts() & ~others
+        found |= ThingsBeside(frames, pixels, joined, wanted & ~missing, others).missed_parts() & ~others
         far = found & ~dilate(joined, reach * 3 // 4)
         if np.count_nonzero(far) <= FEW * np.count_nonzero(masks):
             break
@@ -54,7 +55,8 @@ def _background(
     missing = unknown & wanted
     if not missing.any():
         return pixels, missing
-    flow = background_flow(ground.around, unknown)
+    rests = camera_rests(frames, hidden)  # the least error of a flow would then add up over many frames
+    flow = FlowPair.zero(*hidden.shape) if rests else background_flow(ground.around, unknown)
     propagate_once(pixels, missing, flow, STRICT, doubted=unknown)
     if np.count_nonzero(missing) <= HARDLY * np.count_nonzero(wanted):
         return pixels, missing

@@ -33,11 +33,15 @@ class ThingsBeside:
     frames, background  float32 (T, H, W, 3) RGB in [0, 1], of the same exposure
     masks               bool (T, H, W), True = the object that is removed
     seen                bool (T, H, W): where `background` is known, in the surroundings of the masks
+    passing             bool (T, H, W): others that are known to pass by, and are not seen. Default: None, none are
     """
 
-    def __init__(self, frames: np.ndarray, background: np.ndarray, masks: np.ndarray, seen: np.ndarray) -> None:
+    def __init__(
+        self, frames: np.ndarray, background: np.ndarray, masks: np.ndarray, seen: np.ndarray,
+        passing: np.ndarray | None = None,
+    ) -> None:  # fmt: skip
         differing = stacked(lambda one: _differing(*one), zip(frames, background, seen & ~masks))
-        self._by_difference = [_recognised(things, masks) for things in differing.swapaxes(0, 1)]
+        self._by_difference = [_recognised(things, masks, APART, passing) for things in differing.swapaxes(0, 1)]
 
     def missed_parts(self) -> np.ndarray:
         """bool (T, H, W): a foot, a hand, a tail that touches the masks, without the masks."""
@@ -68,9 +72,9 @@ class _Things:
         drawn.put(self._places, chosen.take(self._label))
         return drawn
 
-    def recognise(self, before: "_Things") -> None:
-        """What passes by in the frame before, or after, does so in this one."""
-        self._other |= self._counted(before.others()) > SAME * self._area
+    def recognise(self, passing: np.ndarray) -> None:
+        """What passes by in the frame before, or after, bool (H, W), does so in this one."""
+        self._other |= self._counted(passing) > SAME * self._area
 
     def others(self) -> np.ndarray:
         return self._drawn(self._other)
@@ -81,12 +85,15 @@ class _Things:
         return dilate(parts_at(dilate(self._mask, TOUCHING), parts) & parts, EDGE) & ~self._mask
 
 
-def _recognised(things: Iterable[np.ndarray], masks: np.ndarray, apart: int = APART) -> list[_Things]:
+def _recognised(
+    things: Iterable[np.ndarray], masks: np.ndarray, apart: int, passing: np.ndarray | None = None
+) -> list[_Things]:
     """The things of each frame, bool (H, W), where the frames before and after have told which ones pass by."""
     of_frame = in_threads(lambda one: _Things(*one, apart), zip(things, masks))
-    for direction in (of_frame, of_frame[::-1]):
+    known = np.zeros_like(masks) if passing is None else passing & ~dilate(masks, apart)
+    for direction in (range(len(masks)), reversed(range(len(masks)))):
         for before, now in itertools.pairwise(direction):
-            now.recognise(before)
+            of_frame[now].recognise(of_frame[before].others() | known[before])
     return of_frame
 
 

@@ -25,6 +25,11 @@ def test_a_swing_is_measured_on_the_blurred_ground_behind_what_it_follows() -> N
     assert shift(one, other) == pytest.approx(32 / 72, abs=2 / 72)
 
 
+def test_light_that_flickers_or_fades_on_a_gradient_is_no_swing() -> None:
+    wall = np.rint(np.linspace(100, 160, 128) + grey(texture(72, 128, 1)) / 32).astype(np.uint8)
+    assert shift(wall, wall + 8) < 1 / 72
+
+
 def test_nothing_in_common_is_no_motion() -> None:
     assert shift(grey(texture(72, 128, 1)), np.zeros((72, 128), np.uint8)) == 0.0
     assert shift(np.zeros((72, 128), np.uint8), np.zeros((72, 128), np.uint8)) == 0.0

@@ -19,4 +19,5 @@ def swing(first: np.ndarray, second: np.ndarray) -> np.ndarray:
     costs = cv2.matchTemplate(second, middle, cv2.TM_SQDIFF) / middle.size + NOISE
     least, _, (column, row), _ = cv2.minMaxLoc(costs)
     slow = costs[y - SLOW : y + SLOW + 1, x - SLOW : x + SLOW + 1].min()
+    slow = min(slow, np.var(second[y:-y, x:-x] - middle) + NOISE)  # on a gradient, other light looks like a shift
     return np.array((column - x, row - y), np.float32) * (COARSE if least < MAX_COST * slow else 0)

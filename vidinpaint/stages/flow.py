@@ -32,6 +32,7 @@ from vidinpaint.propagation.thin_parts import are_strokes, come_and_go
 from vidinpaint.weights.catalogue import portable
 
 MARGIN = 64  # pixels around what is unknown in which things may move
+NEARLY_ALL = 0.75  # of a crop: copying a larger part takes as long as it saves, and more memory
 FEW_PIXELS = 16_000_000
 """Of all frames of a crop: up to so many, the strokes of a logo get flow of twice the size."""
 AUTO, RAFT = "auto", "raft"
@@ -112,10 +113,10 @@ class EstimateFlow(Settings):
                 correct_drift(frames, mask, flow)
             return with_local_cuts(flow, frames, mask)
 
-        if not at_rest.is_from(Source.PROPAGATED).any():
+        rests = at_rest.is_from(Source.PROPAGATED).any()  # the camera does, and so does what is farther away
+        around = _surroundings(at_rest.unfilled, steps, *unknown.shape[1:]) if rests else None
+        if not around or around.area > NEARLY_ALL * unknown[0].size:
             return estimate(frames, unknown).scaled(1 << steps)
-        # the camera rests, and so does what is farther away
-        around = _surroundings(at_rest.unfilled, steps, *unknown.shape[1:])
         region = (slice(None), *around.slices)
         flow = estimate(np.ascontiguousarray(frames[region]), np.ascontiguousarray(unknown[region]))
         return flow.placed(around, *unknown.shape[1:]).scaled(1 << steps)

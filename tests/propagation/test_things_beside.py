@@ -5,6 +5,7 @@ import pytest
 
 import vidinpaint
 from tests.scenes import box_masks, pan
+from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.propagation.missed_parts import missed_parts
 from vidinpaint.propagation.shadows.ground import Ground
 from vidinpaint.propagation.things_beside import ThingsBeside
@@ -109,9 +110,10 @@ def test_the_hand_of_somebody_who_never_leaves_her_place_is_found(camera: float)
 
 def test_a_frame_that_shows_something_else_has_no_usual_background() -> None:
     frames, masks, _ = waving(0.0)
-    frames[3], rest = OBJECT[0], np.zeros((T - 1, H, W, 2), np.float32)
-    _, known = usual_background(frames, masks, ~masks, rest, rest)
+    frames[3], background = OBJECT[0], np.zeros_like(frames)
+    known = usual_background(frames, masks, ~masks, FlowPair.zero(T, H, W), background)
     assert not known[3].any()
+    assert np.array_equal(background.any(-1), known)
     assert np.array_equal(known[4], ~masks[4])
 
 

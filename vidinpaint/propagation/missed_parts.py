@@ -5,7 +5,6 @@ import numpy as np
 
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.flow.estimate import background_flow, passing_by
-from vidinpaint.numerics.channels import pixels_where
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.propagation.propagate import STRICT, propagate_once
@@ -35,6 +34,7 @@ def missed_parts(frames: np.ndarray, masks: np.ndarray, ground: Ground, height: 
         wanted = near & searched & ~joined & ~others
         pixels, missing = _background(frames, ground, joined | others, near | others, wanted)
         found |= ThingsBeside(frames, pixels, joined, wanted & ~missing, others).missed_parts() & ~others
+        del pixels  # large
         far = found & ~dilate(joined, reach * 3 // 4)
         if np.count_nonzero(far) <= FEW * np.count_nonzero(masks):
             break
@@ -60,8 +60,7 @@ def _background(
     propagate_once(pixels, missing, flow, STRICT, doubted=unknown)
     if np.count_nonzero(missing) <= HARDLY * np.count_nonzero(wanted):
         return pixels, missing
-    usual, known = usual_background(frames, hidden | ground.covered, missing, flow.forward, flow.backward)
-    return pixels_where(known, usual, pixels), missing & ~known
+    return pixels, missing & ~usual_background(frames, hidden | ground.covered, missing, flow, pixels)
 
 
 def _blanked(frames: np.ndarray, hidden: np.ndarray) -> np.ndarray:

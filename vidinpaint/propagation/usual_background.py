@@ -7,6 +7,7 @@ the median over time.
 import cv2
 import numpy as np
 
+from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.numerics.channels import channel_max
 from vidinpaint.numerics.median import median_of_known
 from vidinpaint.numerics.resampling import warped
@@ -20,22 +21,29 @@ WHOLE = 0.99  # of an interpolated pixel that must be known
 
 
 def usual_background(
-    frames: np.ndarray, masks: np.ndarray, wanted: np.ndarray, forward: np.ndarray, backward: np.ndarray
-) -> tuple[np.ndarray, np.ndarray]:
-    """Pixels float32 (T, H, W, 3), and bool (T, H, W): where they are known, which is within the middle frame.
+    frames: np.ndarray, masks: np.ndarray, wanted: np.ndarray, flow: FlowPair, background: np.ndarray
+) -> np.ndarray:
+    """bool (T, H, W): the wanted pixels for which it is known, which is within the middle frame.
 
-    frames             float32 (T, H, W, 3) RGB in [0, 1], of the same exposure
-    masks              bool (T, H, W), True = no background
-    wanted             bool (T, H, W): the pixels that are asked for
-    forward, backward  float32 (T - 1, H, W, 2): the motion of the background, as in `FlowPair`
+    frames      float32 (T, H, W, 3) RGB in [0, 1], of the same exposure
+    masks       bool (T, H, W), True = no background
+    wanted      bool (T, H, W): the pixels that are asked for
+    flow        the motion of the background
+    background  float32 (T, H, W, 3): gets these pixels
     """
-    middle = len(frames) // 2
+    middle, forward, backward = len(frames) // 2, flow.forward, flow.backward
     later, earlier = _ways(forward[middle:], backward[middle:]), _ways(backward[:middle][::-1], forward[:middle][::-1])
     away, back = (one[:0:-1] + other for one, other in zip(earlier, later))
     samples = np.unique(np.linspace(0, len(frames) - 1, SAMPLES).astype(int))
     usual = _usual(stacked(lambda t: _moved(_with_known(frames[t], ~masks[t]), away[t]), samples))
-    pictures = stacked(lambda way: _moved(usual, way), back)
-    return pictures[..., :3], stacked(lambda one: _fitting(*one), zip(pictures, frames, wanted & ~masks))
+
+    def known_in(t: int) -> np.ndarray:
+        picture = _moved(usual, back[t])
+        known = _fitting(picture, frames[t], wanted[t] & ~masks[t])
+        cv2.copyTo(cv2.cvtColor(picture, cv2.COLOR_RGBA2RGB), known.view(np.uint8), background[t])
+        return known
+
+    return stacked(known_in, range(len(frames)))
 
 
 def _ways(onward: np.ndarray, returning: np.ndarray) -> tuple[list[np.ndarray], list[np.ndarray]]:

@@ -11,6 +11,7 @@ from vidinpaint.detection.footage import Footage
 from vidinpaint.masks.mask_image import EXTENSIONS, read_mask_image
 from vidinpaint.masks.mask_size import MaskSize
 from vidinpaint.numerics.morphology import bounding_box
+from vidinpaint.tracking.resting_ground import resting_ground
 from vidinpaint.tracking.track import KeyMask
 from vidinpaint.tracking.trackers import Tracker
 
@@ -93,4 +94,6 @@ def _object_in_box(box: Box, frame: int, footage: Footage, tracker: Tracker) -> 
     mask = tracker.object_in_box(footage.rgb(frame, frame + 1)[0], box)
     found = bounding_box(mask)
     assert found is not None
+    if tracker.takes_ground:
+        mask &= ~resting_ground(footage, frame, box, mask)
     return KeyMask(frame, mask, min(1.0, found.area / box.area))

@@ -15,24 +15,24 @@ from vidinpaint.numerics.morphology import dilate, parts_at
 GAP = 0.05  # of the box's length, more than on the side where the mask comes closest to it
 RING, LEAST_RING = 0.06, 3  # beyond the box: relative to its size, and pixels
 LEAST_BEYOND = 30  # pixels, from which colours can be told
-TOUCHING = 2  # pixels between an end and the mask
+NECK = 0.04  # between an end and the mask, relative to the size of the box
 OWN = 0.75  # probability of the gap, not of the ring, from which on a colour is the object's
 LEVELS, BLUR = (32, 64, 64), 0.8  # of the histograms of L, a and b, and levels by which they are smoothed
 SMOOTHING = 0.01  # of the probabilities, relative to the size of the box
 
 
 def left_out_ends(picture: np.ndarray, box: Box, mask: np.ndarray, reached: Box) -> np.ndarray:
-    """bool (box.height, box.width): what touches the mask in its gaps, and belongs to the object.
+    """bool (box.height, box.width): what is close to the mask in its gaps, and belongs to the object.
 
     picture  uint8 (H, W, 3) RGB that holds the box
     mask     bool (box.height, box.width), True = object
     reached  the part of the box that the large parts of the mask reach over
     """
-    ends = np.zeros_like(mask)
+    ends, near = np.zeros_like(mask), dilate(mask, max(2, round(NECK * np.sqrt(box.area))))
     for gap in _gaps(reached, box.width, box.height):
         own = np.zeros_like(mask)
         own[gap.slices] = _only_in(picture, box, gap.moved(box.x, box.y)) > OWN
-        end = own & parts_at(dilate(mask, TOUCHING), own)
+        end = own & parts_at(near, own)
         if np.count_nonzero(end) <= np.count_nonzero(mask):  # more was the sea, in a box that held the lines of a kite
             ends |= end
     return ends

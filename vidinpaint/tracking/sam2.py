@@ -37,6 +37,8 @@ SHRINKING = 0.9  # of the margin from one frame to the next, at most: what is pa
 class Sam2:
     """See `vidinpaint.tracking.trackers.Tracker`."""
 
+    takes_ground = False
+
     def __init__(self, weights: str, device: str) -> None:
         """weights: "sam2" for the first that is found, the name of some, or a folder or a file in it.
 

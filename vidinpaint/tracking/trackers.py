@@ -15,6 +15,9 @@ from vidinpaint.tracking.track import KeyMask, track
 class Tracker(Protocol):
     """Finds the object that a box was drawn around, and follows it from there."""
 
+    takes_ground: bool
+    """Whether the object in a box often comes with some of the ground."""
+
     def object_in_box(self, picture: np.ndarray, box: Box) -> np.ndarray:
         """bool (H, W), True = object, not empty; of a picture uint8 (H, W, 3) RGB that holds the box."""
         ...
@@ -26,6 +29,8 @@ class Tracker(Protocol):
 
 class BundledTracker:
     """The tracker that comes with vidinpaint."""
+
+    takes_ground = True
 
     def object_in_box(self, picture: np.ndarray, box: Box) -> np.ndarray:
         """See `Tracker`."""

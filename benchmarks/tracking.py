@@ -21,9 +21,10 @@ from tracked_things import drawn, footage_of
 
 from vidinpaint.core.window import Box
 from vidinpaint.masks.growing import AUTO, grown
+from vidinpaint.masks.key_masks import read_keys
 from vidinpaint.numerics.morphology import bounding_box
-from vidinpaint.tracking.object_in_box import ObjectInBox
 from vidinpaint.tracking.track import KeyMask, track
+from vidinpaint.tracking.trackers import BundledTracker
 
 RESULTS = Path(__file__).parent / "results" / "tracking.json"
 COLUMNS = ("mask", "box", "box in the middle", "and the worst frame", "recall", "area", "frames/s")
@@ -56,10 +57,13 @@ def measure(frames: np.ndarray, truth: np.ndarray) -> dict[str, float]:
         others = np.setdiff1d(np.arange(count), [key.frame for key in keys])
         return masks, float(similarities(masks[others], truth[others]).mean())
 
+    def in_box(frame: int) -> KeyMask:
+        box = loose_box(truth[frame], frame)
+        text = f"{box.x},{box.y},{box.width},{box.height}@{float(footage.times[frame])}"
+        return read_keys(text, footage, BundledTracker())[0]
+
     middle = count // 2
-    boxes = {
-        frame: KeyMask(frame, ObjectInBox()(frames[frame], loose_box(truth[frame], frame))) for frame in (0, middle)
-    }
+    boxes = {frame: in_box(frame) for frame in (0, middle)}
     began = time.perf_counter()
     _, from_mask = followed(KeyMask(0, truth[0]))
     speed = count / (time.perf_counter() - began)

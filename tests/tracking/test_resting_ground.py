@@ -35,6 +35,12 @@ def test_nothing_is_told_unless_all_of_it_moves_before_a_resting_camera(frames: 
     assert not resting_ground(footage(frames), 0, BOX, MASK).any()
 
 
+def test_one_of_a_group_who_stands_still_is_no_ground() -> None:
+    mask = MASK.copy()
+    mask[:, STOOL.x : STOOL.x + 2] = False
+    assert not resting_ground(footage(walking(5)), 0, BOX, mask)[STOOL.slices].any()
+
+
 def test_other_shots_tell_nothing() -> None:
     assert not resting_ground(footage(walking(5), ((0, 2), (2, COUNT))), 0, BOX, MASK).any()
 

@@ -30,13 +30,21 @@ THIN = 0.03  # of the mask's size: what is the same in less than twice that is s
 def resting_ground(footage: Footage, frame: int, box: Box, mask: np.ndarray) -> np.ndarray:
     """bool (H, W): that part of a mask bool (H, W) in the box; empty unless the camera rests and the object moves."""
     view = box.expanded(round(MARGIN * box.width), round(MARGIN * box.height), footage.width, footage.height)
-    own, ground = mask[view.slices], np.zeros_like(mask)
-    same = [one for one in _unchanged(footage, frame, box, view) if _has_moved(~one[own])]
-    if same:
-        radius = max(1, round(THIN * np.sqrt(np.count_nonzero(own))))
-        stays = dilate(erode(np.mean(same, 0) >= MOSTLY, radius), radius)
-        ground[view.slices] = stays & parts_at(~own, stays) & own
+    unchanged, ground = list(_unchanged(footage, frame, box, view)), np.zeros_like(mask)
+    count, labels = cv2.connectedComponents(mask[view.slices].astype(np.uint8))
+    for label in range(1, count):  # each by itself: of a group, one may stand still
+        ground[view.slices] |= _ground_in(labels == label, unchanged)
     return ground
+
+
+def _ground_in(own: np.ndarray, unchanged: list[np.ndarray]) -> np.ndarray:
+    """bool (h, w) like both arguments: what of one thing stays when it has moved, from its outline inwards."""
+    same = [one for one in unchanged if _has_moved(~one[own])]
+    if not same:
+        return np.zeros_like(own)
+    radius = max(1, round(THIN * np.sqrt(np.count_nonzero(own))))
+    stays = dilate(erode(np.mean(same, 0) >= MOSTLY, radius), radius)
+    return np.asarray(stays & parts_at(~own, stays) & own)
 
 
 def _unchanged(footage: Footage, frame: int, box: Box, view: Box) -> Iterator[np.ndarray]:

@@ -16,9 +16,8 @@ UNLIKE, PATIENCE = 0.25, 3  # similarity of what is no longer the object, and in
 WAITING = 4  # frames for which an object that is not seen is expected where it was last
 FOUND_AREA = 0.2  # of what may be the lost object, relative to that of its last masks
 EVERYWHERE = 4  # frames after which a lost object is looked for in the whole picture, not only where it was last
-IsAnother = Callable[
-    [np.ndarray], bool
-]  # is_another(mask): whether what turns up in place of the lost object is not it
+IsAnother = Callable[[np.ndarray], bool]
+"""is_another(mask): whether what turns up in place of the lost object is not it."""
 
 
 class Follower:

@@ -11,15 +11,13 @@ import numpy as np
 
 from vidinpaint.core.window import Box
 from vidinpaint.detection.footage import Footage
-from vidinpaint.numerics.channels import channel_max
+from vidinpaint.numerics.channels import channel_max, grey_levels
 from vidinpaint.numerics.morphology import dilate, erode, parts_at
-from vidinpaint.numerics.same_view import compare_views
+from vidinpaint.numerics.same_view import View
 
 SECONDS, SAMPLES = 4.0, 9  # before and after the key frame, and the frames of that time that are compared with it
-MARGIN, EQUAL = (
-    0.35,
-    0.5,
-)  # around the box, relative to its sides; and the share of it that is equal if the camera rests
+MARGIN = 0.35  # around the box, relative to its sides
+EQUAL = 0.5  # share of that margin which is the same if the camera rests
 SAME = 10  # codes of the most different colour, in the mean of 3 x 3 pixels
 MOVED, MOVED_IN_BAND = 0.6, 0.4  # share of the mask that differs once the object has moved, and of each band of it
 BANDS = (0, 1 / 3), (1 / 3, 2 / 3), (2 / 3, 1), (0.9, 1)  # from the top; the feet of somebody who bows are no ground
@@ -53,10 +51,11 @@ def _unchanged(footage: Footage, frame: int, box: Box, view: Box) -> Iterator[np
     reach, beside = footage.frames_in(SECONDS), np.ones((view.height, view.width), bool)
     beside[box.within(view).slices] = False
     key = footage.rgb(frame, frame + 1)[0, *view.slices]
+    surroundings = View(grey_levels(key / np.float32(255)), beside)
     others = np.linspace(max(start, frame - reach), min(stop - 1, frame + reach), SAMPLES)
     for other in np.unique(others.astype(int)).tolist():
         picture = footage.rgb(other, other + 1)[0, *view.slices]
-        if compare_views(_grey(key), _grey(picture), beside)[0] > EQUAL:
+        if surroundings.compared_with(grey_levels(picture / np.float32(255)), beside)[0] > EQUAL:
             yield cv2.blur(channel_max(cv2.absdiff(key, picture)), (3, 3)) < SAME
 
 
@@ -64,7 +63,3 @@ def _has_moved(differs: np.ndarray) -> bool:
     """differs: bool (N,) of the pixels of the mask, row by row."""
     bands = (differs[int(top * len(differs)) : int(bottom * len(differs)) + 1] for top, bottom in BANDS)
     return bool(differs.mean() > MOVED and min(band.mean() for band in bands) > MOVED_IN_BAND)
-
-
-def _grey(picture: np.ndarray) -> np.ndarray:
-    return cv2.cvtColor(picture, cv2.COLOR_RGB2GRAY).astype(np.float32)

@@ -12,7 +12,7 @@ import random
 import subprocess
 import tempfile
 from collections import defaultdict
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from fractions import Fraction
 from itertools import pairwise
 from pathlib import Path
@@ -108,10 +108,10 @@ def ground_of(clip: Path, upright: bool) -> np.ndarray:
     return frames[np.pad(np.arange(len(frames)), (0, FRAMES - len(frames)), "reflect")]
 
 
-def write_case(clip: Path, ground: np.ndarray, style: str, lot: random.Random) -> np.ndarray:
+def write_case(clip: Path, ground: np.ndarray, script: str) -> np.ndarray:
     """Returns bool (T, H, W), the pixels of text."""
     subtitles = clip.with_suffix(".ass")
-    subtitles.write_text(script(style, *ground.shape[2:0:-1], lot))
+    subtitles.write_text(script)
     write_clip(clip, burnt_in(ground, subtitles), Fraction(RATE), 20)
     white, black = (burnt_in(np.full_like(ground, level), subtitles)[..., 1].astype(np.int16) for level in (255, 0))
     return white - black < 255 - OPAQUE
@@ -127,22 +127,23 @@ def figures(clip: Path, text: np.ndarray) -> dict[str, float]:
     }
 
 
-def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+def main(description: str, styles: Iterable[str], script: Callable[[str, int, int, random.Random], str]) -> None:
+    parser = argparse.ArgumentParser(description=description, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("clips", nargs="*", type=Path, help="other grounds than the development clips")
     parser.add_argument("--shared", default="../shared")
-    parser.add_argument("--styles", default=",".join(STYLES), help="names, joined by commas")
+    parser.add_argument("--styles", default=",".join(styles), help="names, joined by commas")
     parser.add_argument("--seed", type=int, default=0)
     options = parser.parse_args()
     paths, rows = clip_paths(shared_folder(options.shared)), defaultdict(list)
     for seed, source in enumerate(tqdm(options.clips or [paths[name] for name in GROUNDS], unit="clip"), options.seed):
         ground = ground_of(source, upright=seed % 2 == 1)
         for style in options.styles.split(","):
+            drawn = script(style, *ground.shape[2:0:-1], random.Random(f"{seed} {style}"))
             with tempfile.TemporaryDirectory() as folder:
                 clip = Path(folder) / "clip.mp4"
-                rows[style].append(figures(clip, write_case(clip, ground, style, random.Random(f"{seed} {style}"))))
+                rows[style].append(figures(clip, write_case(clip, ground, drawn)))
     print(table({style: mean_row(cases) for style, cases in rows.items()}))
 
 
 if __name__ == "__main__":
-    main()
+    main(__doc__, STYLES, script)

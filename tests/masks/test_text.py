@@ -7,7 +7,11 @@ import pytest
 
 from tests.detection.text.subtitles import HEIGHT, WIDTH, background, blend, footage, text_layer
 from vidinpaint.core.errors import SettingError, WeightsError
+from vidinpaint.core.window import Box
+from vidinpaint.detection.area import Area
 from vidinpaint.detection.detection import Detection, draw
+from vidinpaint.detection.text.probability_map import Found
+from vidinpaint.detection.text.search import find_text
 from vidinpaint.execution.detect import detecting_specs
 from vidinpaint.execution.options import default_masks, resolved_settings
 from vidinpaint.masks.sources.text import Text
@@ -192,3 +196,11 @@ def test_a_folder_does_not_hide_the_search_of_its_name(tmp_path: Path, monkeypat
     for specs in (detecting_specs("mark,text"), mask_specs(default_masks(graph))):
         assert [spec.kind for spec in specs] == ["mark", "text"]
     assert mask_specs("text")[0].source == Path("text")
+
+
+@pytest.mark.parametrize(("score", "masked"), [(0.7, False), (0.95, True)])
+def test_what_stays_long_but_is_taken_for_a_letter_only_once_needs_a_high_score(score: float, masked: bool) -> None:
+    frames = blend(background(90, 0), text_layer("H", 150, 165, 2), lambda frame: frame >= 5)
+    answers = iter([[], [Found(Box(146, 147, 22, 24), score)]])
+    found = find_text(footage(frames), lambda _: next(answers, []), Area(), Area(), scene=False)
+    assert bool(found) == masked

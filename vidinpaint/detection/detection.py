@@ -1,7 +1,7 @@
 """`Detection`: something that was found in a clip, with its mask and its time; `draw` makes masks of them."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Literal
 
 import cv2
@@ -73,6 +73,12 @@ class Detection:
     def shape(self, frame: int) -> np.ndarray:
         """Its mask bool (h, w) in one of the frames start:stop, to be placed at the corner."""
         return unpacked(self.shapes[frame - self.start]) if self.shapes else self.mask
+
+    def at(self, frame: int) -> "Detection":
+        """In only one of the frames start:stop."""
+        mask = self.shape(frame)
+        box = Box(*self.corner(frame), *mask.shape[::-1])
+        return replace(self, start=frame, stop=frame + 1, box=box, mask=mask, path=(), shapes=())
 
     def drawn(self, seen: Box) -> np.ndarray:
         """bool (seen.height, seen.width): its mask in a part of the frame `start`."""

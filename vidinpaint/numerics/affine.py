@@ -11,7 +11,7 @@ def translation(x: float, y: float) -> np.ndarray:
     return np.array([[1, 0, x], [0, 1, y], [0, 0, 1]], np.float64)
 
 
-def from_blocks(side: int) -> np.ndarray:
+def from_blocks(side: float) -> np.ndarray:
     """The map from blocks of side x side pixels to the pixels, centre to centre."""
     return np.asarray(translation((side - 1) / 2, (side - 1) / 2) @ np.diag([side, side, 1]))
 

@@ -6,6 +6,7 @@ from fractions import Fraction
 import cv2
 import numpy as np
 
+from vidinpaint.detection.detection import Detection, draw
 from vidinpaint.detection.footage import Footage
 
 HEIGHT, WIDTH = 180, 320
@@ -49,3 +50,8 @@ def footage(frames: np.ndarray, shots: tuple[tuple[int, int], ...] = ()) -> Foot
 
     times = tuple(Fraction(frame, 25) for frame in range(count))
     return Footage(*frames.shape[1:3], times, shots or ((0, count),), lambda start, stop: frames[start:stop], grey)
+
+
+def left(text: np.ndarray, found: list[Detection]) -> float:
+    """The share of the text that is not masked, in the worst frame."""
+    return float(((text & ~draw(found, 0, *text.shape)).sum((1, 2)) / np.maximum(text.sum((1, 2)), 1)).max())

@@ -6,7 +6,7 @@ import cv2
 import numpy as np
 import pytest
 
-from tests.detection.text.subtitles import HEIGHT, WIDTH, background, blend, footage, text_layer
+from tests.detection.text.subtitles import HEIGHT, WIDTH, background, blend, footage, left, text_layer
 from vidinpaint.core.window import Box
 from vidinpaint.detection.detection import Detection, draw, trimmed
 from vidinpaint.detection.text.animated.caption import Caption
@@ -45,11 +45,6 @@ def at_rest(frames: np.ndarray, text: np.ndarray, start: int, stop: int) -> Capt
     mask = dilate(text[start], 1)
     line = Detection("text", start, stop, *trimmed(FRAME, mask), 0.9)
     return Caption(line, line.box.expanded(2, 2, WIDTH, HEIGHT), LetterEdges.of(frames[start, ..., 1] / 1, mask))
-
-
-def left(text: np.ndarray, found: list[Detection]) -> float:
-    """The share of the text that is not masked, in the worst frame."""
-    return float(((text & ~draw(found, 0, *text.shape)).sum((1, 2)) / np.maximum(text.sum((1, 2)), 1)).max())
 
 
 @pytest.fixture(scope="module")

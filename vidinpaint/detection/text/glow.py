@@ -6,6 +6,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.detection.detection import Detection, trimmed
+from vidinpaint.detection.text.animated.runs import joined
 from vidinpaint.numerics.morphology import distance_outside
 
 FARTHEST = 0.7  # heights of the line
@@ -17,7 +18,21 @@ FADED = 2.0  # of 255, where it has faded
 
 
 def with_glow(line: Detection, picture: np.ndarray) -> Detection:
-    """The same line if nothing glows in a picture uint8 (H, W, 3) RGB that shows it.
+    """The same line if nothing glows in a picture uint8 (H, W, 3) RGB that shows it in the middle of its time."""
+    reach = _reach(line.at(line.middle), picture)
+    if not reach:
+        return line
+
+    def widened(part: Detection) -> Detection:
+        seen = part.box.expanded(reach, reach, *picture.shape[1::-1])
+        box, mask = trimmed(seen, distance_outside(~part.drawn(seen)) <= reach)
+        return replace(part, box=box, mask=mask)
+
+    return joined([widened(line.at(frame)) for frame in range(*line.frames())]) if line.shapes else widened(line)
+
+
+def _reach(line: Detection, picture: np.ndarray) -> int:
+    """Pixels beyond its mask, 0 without a glow.
 
     The scene has many colours along a line, but the same at each distance from its letters; a glow fades with that.
     """
@@ -28,12 +43,11 @@ def with_glow(line: Detection, picture: np.ndarray) -> Detection:
     rings = range(BLEEDS + 1, farthest + 1)
     tint = _tint(chroma, distance, rings)
     if np.hypot(*tint[0]) < GLOWS or np.hypot(*tint[len(tint) // 2]) > HALFWAY * np.hypot(*tint[0]):
-        return line
+        return 0
     for quarter in zip(_quarters(chroma), _quarters(distance)):
         if _tint(*quarter, rings)[0] @ tint[0] < EVERYWHERE * tint[0] @ tint[0]:
-            return line
-    box, mask = trimmed(seen, distance <= rings[np.argmax(np.hypot(*tint.T) <= FADED)])
-    return replace(line, box=box, mask=mask)
+            return 0
+    return rings[np.argmax(np.hypot(*tint.T) <= FADED)]
 
 
 def _tint(chroma: np.ndarray, distance: np.ndarray, rings: range) -> np.ndarray:

@@ -9,7 +9,7 @@ import numpy as np
 
 from vidinpaint.core.ranges import Range, by_time
 from vidinpaint.core.window import Box
-from vidinpaint.detection.text.linking import TALLER, rows, share
+from vidinpaint.detection.text.linking import SAME, TALLER, rows, share
 from vidinpaint.detection.text.planes import high_frequencies
 from vidinpaint.detection.text.probability_map import Found
 from vidinpaint.detection.text.samples import Track
@@ -27,7 +27,6 @@ COVERED = 0.9  # of a box: a line of which more is followed already is not a new
 SHORTEST, LONGEST = 2.0, 8.0
 """Heights of a line, of the parts that are followed. Longer lines are divided, because no frame shows a whole ticker;
 shorter parts are found at wrong places."""
-SAME = 0.5  # of the smaller box, from which two boxes are of the same line
 FLAT = 2.0  # grey levels; background with a smaller deviation does not tell how it moves
 ALONG = 0.3  # correlation from which the background moves as the line does, which belongs to the scene then
 

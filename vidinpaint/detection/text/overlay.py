@@ -26,6 +26,7 @@ from vidinpaint.detection.text.statistics import LineStatistics
 MOVED = 0.25
 """Pixels from which text moves. Measured: laid over, at most 0.12 after compression; on signs before a hand-held
 camera, 0.4 and more."""
+WHOLE = 0.8  # of the length of a line: with less in its mask, the letters of the rest have not stayed in place
 SEEN = 0.3  # visibility from which a frame tells where the text is
 MOVES = 3.0  # times that the background varies more than the strokes, from which it moves behind them
 CORES = 0.2  # of the pixels of thin strokes: those that nothing shines through
@@ -68,12 +69,12 @@ def is_overlay(
     if placed and not page:
         return True
     if whole:
-        is_title = _is_centred(look.track.box, footage) and not page
-        return is_title and _moves_behind(statistics, strokes, background, CORES)
+        is_title = is_centred(look.track.box, footage) and not page
+        return is_title and moves_behind(statistics, strokes, background, CORES)
     if any(start < cut < stop for cut, _ in footage.shots):
         return True
-    alone = any(continues(activity, moment) for moment in _moments_alone(statistics, strokes, background))
-    return (alone or _moves_behind(statistics, strokes, background)) and (placed or not page)
+    alone = any(continues(activity, moment) for moment in moments_alone(statistics, strokes, background))
+    return (alone or moves_behind(statistics, strokes, background)) and (placed or not page)
 
 
 def is_on_page(track: Track, shown: tuple[int, int], others: Iterable[Track], footage: Footage) -> bool:
@@ -114,7 +115,7 @@ def seconds(footage: Footage, start: int, stop: int) -> float:
 
 def is_placed(box: Box, footage: Footage) -> bool:
     """Whether a line is where subtitles are: near the middle, low in the frame."""
-    return _is_centred(box, footage) and (box.y + box.height / 2) / footage.height > LOWER
+    return is_centred(box, footage) and (box.y + box.height / 2) / footage.height > LOWER
 
 
 def motion(look: Look, level: np.ndarray, strokes: np.ndarray, shown: tuple[int, int], visibility: np.ndarray) -> float:
@@ -137,11 +138,20 @@ def motion(look: Look, level: np.ndarray, strokes: np.ndarray, shown: tuple[int,
     return float(np.quantile(np.hypot(*moved), 0.9))
 
 
-def _is_centred(box: Box, footage: Footage) -> bool:
+def rests(look: Look, glyphs: Glyphs, shown: tuple[int, int], visibility: np.ndarray) -> bool:
+    """Whether both ends of a line stay at their place; as a whole, one that zooms or turns does so, too."""
+    own, columns = look.track.box.within(look.box), np.arange(look.box.width)
+    ends = (glyphs.strokes & end for end in (columns < own.x + own.width / 3, columns > own.x + own.width * 2 / 3))
+    is_whole = int(np.ptp(np.flatnonzero(glyphs.mask.any(0)))) > WHOLE * (own.width - own.height)
+    level, is_long = glyphs.statistics.level, len(look.track.found) > 1
+    return is_whole and is_long and all(motion(look, level, end, shown, visibility) <= MOVED for end in ends)
+
+
+def is_centred(box: Box, footage: Footage) -> bool:
     return abs((box.x + box.width / 2) / footage.width - 0.5) < CENTRED
 
 
-def _moves_behind(statistics: LineStatistics, strokes: np.ndarray, background: np.ndarray, share: float = 0.5) -> bool:
+def moves_behind(statistics: LineStatistics, strokes: np.ndarray, background: np.ndarray, share: float = 0.5) -> bool:
     """share: of the strokes that must be steady."""
     if statistics.deviation is None:
         return False
@@ -149,7 +159,7 @@ def _moves_behind(statistics: LineStatistics, strokes: np.ndarray, background: n
     return bool(moving > MOVES * steady + 2)
 
 
-def _moments_alone(statistics: LineStatistics, strokes: np.ndarray, background: np.ndarray) -> list[int]:
+def moments_alone(statistics: LineStatistics, strokes: np.ndarray, background: np.ndarray) -> list[int]:
     """The frames at which a line appears or goes, while what is beside and behind it remains."""
     return [
         moment

@@ -47,7 +47,7 @@ def read_lines(footage: Footage, found: Sequence[Detection]) -> list[Detection]:
     reader = LineReader(find(READER.method, "", (READER,)))
     for number in sorted(unread, key=lambda number: found[number].middle):  # so that the clip is read in order
         line, frame = found[number], found[number].middle
-        part = _part(footage.rgb(frame, frame + 1)[0], Box(*line.corner(frame), *line.shape(frame).shape[::-1]))
+        part = _part(footage.rgb(frame, frame + 1)[0], line.at(frame).box)
         read[number] = replace(line, text=reader.text(part))
     return read
 

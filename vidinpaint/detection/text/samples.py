@@ -1,7 +1,7 @@
 """`sampled`: the frames in which text is looked for; `Track`: a line of text seen in several of them."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from fractions import Fraction
 
 from vidinpaint.core.ranges import Range
@@ -17,12 +17,13 @@ INTERVAL = Fraction(2, 5)
 class Track:
     """A line of text in the sampled frames first to last.
 
-    box            in the frame `first`
+    box            around all that was found of it
     confidence     the highest score of the detector
     after, before  the nearest sampled frames that do not show it: after < first, last < before; where there are none,
                    -1 and the number of frames
     found          the sampled frames in which the detector found it, increasing
     plane          the plane of the picture that shows it best, see `clearest_plane`. Default: luma
+    boxes          by frame, what was found of it there; one that moves slowly is smaller than `box`. Default: none
     """
 
     box: Box
@@ -33,6 +34,12 @@ class Track:
     before: int
     found: tuple[int, ...]
     plane: int = LUMA
+    boxes: dict[int, Box] = field(default_factory=dict)
+
+    def in_the_middle(self) -> tuple[int, Box]:
+        """The middle one of the frames in which it was found, and its box there."""
+        frame = self.found[len(self.found) // 2]
+        return frame, self.boxes.get(frame, self.box)
 
     def frames(self) -> Range:
         """From the first sampled frame that shows it to the last one."""

@@ -5,7 +5,6 @@ from collections.abc import Callable, Iterator
 import numpy as np
 
 from vidinpaint.core.ranges import by_time
-from vidinpaint.core.window import Box
 from vidinpaint.detection.area import Area
 from vidinpaint.detection.detection import Detection, trimmed
 from vidinpaint.detection.footage import Footage
@@ -18,22 +17,25 @@ from vidinpaint.detection.text.captions import TURN, closely, hiding_words, over
 from vidinpaint.detection.text.comparisons import Comparisons
 from vidinpaint.detection.text.glyph_network import GlyphNetwork
 from vidinpaint.detection.text.glyphs import glyphs_of
-from vidinpaint.detection.text.linking import Linker, share
+from vidinpaint.detection.text.linking import SAME, Linker, share
 from vidinpaint.detection.text.looks import Look, looks_at
 from vidinpaint.detection.text.moving import Chain, MovingLinker, overlays, passes
 from vidinpaint.detection.text.moving_lines import moving_lines
-from vidinpaint.detection.text.overlay import FADING, in_time, is_on_page, is_overlay, is_with
+from vidinpaint.detection.text.overlay import FADING, in_time, is_on_page, is_overlay, is_with, rests, seconds
 from vidinpaint.detection.text.planes import in_plane
 from vidinpaint.detection.text.probability_map import FindLines, Found
 from vidinpaint.detection.text.samples import Track, sampled
 from vidinpaint.detection.text.shade import shade_of
 from vidinpaint.detection.text.timing import timed
+from vidinpaint.detection.text.titles.find import moving_titles
+from vidinpaint.detection.text.titles.ways import SURE, WIDE
 from vidinpaint.detection.text.whole_lines import whole_line
 from vidinpaint.numerics.threads import made_ahead
 
-SAME = 0.5  # of the smaller box, from which two boxes are of the same line, found twice
 ROUNDS = 3  # of looking for short words beside those that were found, each of which may tell of another one
+LONG = 2.0  # seconds
 TALLEST = 0.2  # of the frame's height; what is higher is no line of subtitles
+TALLEST_TITLE, CERTAIN = 1 / 3, 0.97  # the same of a title, and the score of the detector that such a line needs
 
 
 def find_text(footage: Footage, find: FindLines, only: Area, without: Area, scene: bool) -> list[Detection]:
@@ -43,23 +45,29 @@ def find_text(footage: Footage, find: FindLines, only: Area, without: Area, scen
     without  the area in which they do not
     scene    whether text of the scene counts as well
     """
-    search = SingleFrames(find, lambda line: _counts(line.box, footage, only, without), GlyphNetwork())
+    search = SingleFrames(find, lambda line: _counts(line, footage, only, without), GlyphNetwork())
     still, chains = _follow(footage, find, search.counts)
     moving = by_time(chains, Chain.frames)
-    still = [track for track in still if not any(passes(chain, track) for chain in moving(*track.frames()))]
-    captions, others = _resting_lines(footage, still, find, search.network, scene)
+    passed = {track for track in still if any(passes(chain, track) for chain in moving(*track.frames()))}
+    slow = [track for track in still if track in passed and len(track.found) > 1]  # words move evenly as a line zooms
+    still = [track for track in still if track not in passed and not _is_chance(track, footage)]
+    captions, others, restless = _resting_lines(footage, still, find, search.network, scene)
     others += moving_lines(footage, chains, search.network)
-    lines = [*in_every_frame(footage, captions, others, search), *others]
+    titles = moving_titles(footage, [*restless, *slow], {*slow, *restless} if scene else {*slow}, search)
+    lines = [*in_every_frame(footage, captions, titles, others, search), *others]
     return sorted(lines, key=lambda line: (line.start, line.box))
 
 
 def _resting_lines(
     footage: Footage, still: list[Track], find: FindLines, network: GlyphNetwork, scene: bool
-) -> tuple[list[Caption], list[Detection]]:
-    """The lines that are laid over the footage; second those on a page, where much other text has their style."""
+) -> tuple[list[Caption], list[Detection], list[Track]]:
+    """The lines that are laid over the footage; second those on a page, where much other text has their style.
+
+    Third, the tracks of lines that do not rest, apart from those on a page.
+    """
     during = by_time(still, Track.frames)
     activity = Activity(footage, still)
-    found, unsure, styles = [], [], {}
+    found, unsure, settled, styles = [], [], [], {}
     for seen, start, stop, visibility in _lines(footage, still, find, activity):
         boxes = [track.box for track in during(start, stop) if share(track.box, seen.track.box) < SAME]
         shade = shade_of(seen, visibility, start, stop, boxes, footage.shots)
@@ -69,6 +77,8 @@ def _resting_lines(
             continue
         line = Detection("text", start, stop, *trimmed(look.box, glyphs.mask), look.track.confidence)
         page = is_on_page(look.track, (start, stop), during(*look.track.frames()), footage)
+        if page or rests(look, glyphs, (start, stop), visibility):
+            settled.append(line)
         if not page:
             styles[line] = look.track.box, LetterEdges.of(glyphs.statistics.level, glyphs.mask)
         if scene or is_overlay(look, glyphs, (start, stop), visibility, activity.values, footage, page):
@@ -78,7 +88,17 @@ def _resting_lines(
     found = _with_related(found, unsure)
     near = _near(found)
     captions = [Caption(in_time(line, near(line)), *styles[line]) for line in found if line in styles]
-    return captions, [in_time(line, near(line)) for line in found if line not in styles]
+    return captions, [in_time(line, near(line)) for line in found if line not in styles], _without(still, settled)
+
+
+def _without(tracks: list[Track], lines: list[Detection]) -> list[Track]:
+    """Those that are not of one of the lines."""
+    during = by_time(lines, Detection.frames)
+
+    def is_of(track: Track, line: Detection) -> bool:
+        return line.start <= track.first and track.last < line.stop and share(line.box, track.box) >= SAME
+
+    return [track for track in tracks if not any(is_of(track, line) for line in during(*track.frames()))]
 
 
 def _follow(footage: Footage, find: FindLines, counts: Callable[[Found], bool]) -> tuple[list[Track], list[Chain]]:
@@ -148,7 +168,14 @@ def _lines(
         tracks = others
 
 
-def _counts(box: Box, footage: Footage, only: Area, without: Area) -> bool:
-    size = footage.width, footage.height
+def _is_chance(track: Track, footage: Footage) -> bool:
+    """Whether something like a letter stays for long, but was taken for one only once, and in doubt."""
+    is_doubtful = track.confidence < SURE and track.box.width < WIDE * track.box.height
+    return is_doubtful and len(track.found) == 1 and seconds(footage, *track.frames()) > LONG
+
+
+def _counts(line: Found, footage: Footage, only: Area, without: Area) -> bool:
+    box, size = line.box, (footage.width, footage.height)
+    tallest = TALLEST_TITLE if line.score >= CERTAIN and box.width >= WIDE * box.height else TALLEST
     inside = not only.parts or only.holds(box, *size)
-    return inside and not without.holds(box, *size) and box.height <= TALLEST * footage.height
+    return inside and not without.holds(box, *size) and box.height <= tallest * footage.height

@@ -142,6 +142,10 @@ class DetectingSource(MaskSource):
         """What users should know of a search with these settings, one line each. Default: nothing."""
         return []
 
+    def advice(self) -> list[str]:
+        """What users may try if nothing was found, one line each. Default: nothing."""
+        return []
+
     def open(self, clip: TargetClip) -> ReadMasks:
         """See `MaskSource`."""
         if clip.detections is None:
@@ -149,7 +153,7 @@ class DetectingSource(MaskSource):
             raise MaskError("a mask that does not search the clip", clip.name, remedy)
         found, height, width = clip.detections, clip.size.height, clip.size.width
         what = {0: "nothing", 1: "one thing to remove"}.get(len(found), f"{len(found)} things to remove")
-        for line in (f"{clip.name} has found {what}", *self.caveats()):
+        for line in (f"{clip.name} has found {what}", *self.caveats(), *([] if found else self.advice())):
             clip.note(line)
         return lambda start, stop: draw(found, start, stop, height, width)
 

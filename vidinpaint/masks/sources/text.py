@@ -21,6 +21,7 @@ BY_STROKES = (
     "text was searched for by its strokes, which is worse than the network: faint lines are missed, and rows of "
     "windows or leaves may be taken for text; look at the masks, or leave out method=strokes"
 )
+OF_THE_SCENE = "text that seems to be a part of the scene is left alone: text:scene=true masks that, too"
 
 
 @dataclass(frozen=True)
@@ -65,6 +66,10 @@ class Text(DetectingSource, Learned):
     def caveats(self) -> list[str]:
         """See `DetectingSource`."""
         return [BY_STROKES] if self.method == "strokes" else []
+
+    def advice(self) -> list[str]:
+        """See `DetectingSource`."""
+        return [] if self.scene else [OF_THE_SCENE]
 
     def _matching(self, lines: list[Detection]) -> list[Detection]:
         """Those lines that count by what they say."""

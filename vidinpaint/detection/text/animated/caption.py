@@ -1,4 +1,4 @@
-"""`Caption`: a line at rest, with what is known of its style."""
+"""`Caption`: a line, with what is known of its style."""
 
 from dataclasses import dataclass
 
@@ -11,7 +11,7 @@ from vidinpaint.detection.text.animated.edges import LetterEdges
 class Caption:
     """A line of text that is laid over the footage.
 
-    line   its one mask, and its time
+    line   its mask, and its time
     box    as the detector draws it
     edges  those of its letters
     """

@@ -1,6 +1,9 @@
 """`in_every_frame`: captions with all that their one mask leaves uncovered."""
 
+from collections.abc import Iterator
 from dataclasses import replace
+
+import numpy as np
 
 from vidinpaint.detection.detection import Detection
 from vidinpaint.detection.footage import Footage
@@ -13,15 +16,21 @@ from vidinpaint.detection.text.glow import with_glow
 
 
 def in_every_frame(
-    footage: Footage, captions: list[Caption], others: list[Detection], search: SingleFrames
+    footage: Footage, captions: list[Caption], titles: list[Caption], others: list[Detection], search: SingleFrames
 ) -> list[Detection]:
-    """Their lines, and detections with `shapes` for those that are animated; others: what else is masked."""
+    """Their lines, and detections with `shapes` for those that are animated.
+
+    titles  captions that move, and have a mask for each frame already
+    others  what else is masked
+    """
     highlights = Highlights()
     captions, highlighted = _in_colour(footage, captions, highlights)
+    titles = [replace(title, line=with_glow(title.line, picture)) for title, picture in _in_middle(footage, titles)]
     lines = [caption.line for caption in captions]
     ends = entrances_and_exits(footage, lines)
-    letters = uncovered_letters(footage, captions, [*others, *ends], search)
-    return [*lines, *ends, *letters, *highlights.in_all_frames(footage, highlighted)]
+    letters = uncovered_letters(footage, [*captions, *titles], [*others, *ends], search)
+    moving = [title.line for title in titles]
+    return [*lines, *moving, *ends, *letters, *highlights.in_all_frames(footage, highlighted)]
 
 
 def _in_colour(
@@ -29,10 +38,15 @@ def _in_colour(
 ) -> tuple[list[Caption], list[Caption]]:
     """All captions with their glow, and those with a highlighted word; as the middle frame of each shows them."""
     plain, highlighted = [], []
-    for caption in sorted(captions, key=lambda caption: caption.line.middle):
-        (picture,) = footage.rgb(caption.line.middle, caption.line.middle + 1)
+    for caption, picture in _in_middle(footage, captions):
         if highlights.behind(caption, picture):
             highlighted.append(caption)
         else:
             plain.append(replace(caption, line=with_glow(caption.line, picture)))
     return [*plain, *highlighted], highlighted
+
+
+def _in_middle(footage: Footage, captions: list[Caption]) -> Iterator[tuple[Caption, np.ndarray]]:
+    """Each with uint8 (H, W, 3) RGB, the frame in the middle of its time; in the order of these."""
+    for caption in sorted(captions, key=lambda caption: caption.line.middle):
+        yield caption, footage.rgb(caption.line.middle, caption.line.middle + 1)[0]

@@ -53,6 +53,17 @@ def test_the_grey_around_a_subtitle_does_not_tint_what_it_hid(tmp_path: Path) ->
     assert (_red(tmp_path / "result.mkv") - _red(truth))[masks[:, ::2, ::2]].mean() < 2
 
 
+def test_a_sky_with_a_clipped_colour_keeps_it_under_a_subtitle_as_the_exposure_changes(tmp_path: Path) -> None:
+    scenery = 0.2 + 0.5 * pan(12, 240, 320, 3.0)
+    scenery[:, 170:] = 0.1 * scenery[:, 170:] + np.float32([1.0, 0.6, 0.6])
+    frames = eight_bits(np.minimum(scenery * np.linspace(1, 1.1, 12)[:, None, None, None], 1))
+    masks = np.zeros(frames.shape[:3], bool)
+    masks[:8, 190:206, 60:260] = True
+    clip = written(tmp_path / "clip.mkv", frames)
+    vidinpaint.inpaint(clip, masks, tmp_path / "result.mkv", codec="ffv1", grow=0, settings=AS_GIVEN)
+    assert np.abs(_red(tmp_path / "result.mkv") - _red(clip))[masks[:, ::2, ::2]].mean() < 1.3  # was 2.8
+
+
 def test_somebody_with_a_flow_of_her_own(tmp_path: Path) -> None:
     frames, walker = scene()
     assert chroma_error(tmp_path, eight_bits(frames), MASKS, walker, "layers.on=false") < 4  # was 49

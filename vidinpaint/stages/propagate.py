@@ -10,6 +10,8 @@ from vidinpaint.core.clip import Clip
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.window import Window
+from vidinpaint.propagation.chroma_bleed import is_tinted
+from vidinpaint.propagation.exposure import Levels
 from vidinpaint.propagation.propagate import LENIENT, propagate, propagate_once
 from vidinpaint.propagation.specks import drop_specks
 from vidinpaint.propagation.stains import stained
@@ -29,7 +31,9 @@ class Propagate:
     phase: ClassVar[Phase] = "compute"
     changes: ClassVar[str] = "at_rest"
 
-    def __call__(self, clip: Clip, at_rest: Canvas, moving: np.ndarray, flow: FlowPair, window: Window) -> Canvas:
+    def __call__(
+        self, clip: Clip, at_rest: Canvas, moving: np.ndarray, flow: FlowPair, window: Window, exposure: Levels
+    ) -> Canvas:
         pixels, unknown = at_rest.pixels, moving.copy()
         owned, doubted = window.owned, flow.passing_pixels(*moving.shape[1:])
         if doubted is not None and flow.with_passing:
@@ -40,7 +44,8 @@ class Propagate:
             unknown |= doubted  # so that the background is synthesised from the background beside it
         thin = thin_parts(moving[owned], clip.height // window.block)
         if np.array_equal(thin, moving[owned]) and come_and_go(moving):  # a strict round first gained nothing here
-            strain, bleeds = np.zeros(moving.shape, np.uint8), clip.format.chroma_x > 0
+            strain = np.zeros(moving.shape, np.uint8)
+            bleeds = clip.format.chroma_x > 0 and not is_tinted(pixels, moving, exposure)
             propagate_once(pixels, unknown, flow, LENIENT, owned, strain, luma=at_rest.luma, bleeds=bleeds)
         else:
             strain = propagate(pixels, unknown, flow, owned, at_rest.luma)

@@ -1,20 +1,24 @@
 """The mask source `text`: subtitles are found, timed and masked per glyph; text of the scene is left alone."""
 
 from pathlib import Path
+from typing import Any
 
 import numpy as np
 import pytest
 
+import vidinpaint
 from tests.detection.text.subtitles import HEIGHT, WIDTH, background, blend, footage, text_layer
+from tests.stages.test_chroma_at_borders import written
 from vidinpaint.core.errors import SettingError, WeightsError
 from vidinpaint.core.window import Box
 from vidinpaint.detection.area import Area
 from vidinpaint.detection.detection import Detection, draw
+from vidinpaint.detection.text.glyph_network import GlyphNetwork
 from vidinpaint.detection.text.probability_map import Found
 from vidinpaint.detection.text.search import find_text
 from vidinpaint.execution.detect import detecting_specs
 from vidinpaint.execution.options import default_masks, resolved_settings
-from vidinpaint.masks.sources.text import Text
+from vidinpaint.masks.sources.text import OF_THE_SCENE, Text
 from vidinpaint.masks.specs import mask_specs, parse_mask
 from vidinpaint.weights.catalogue import BUNDLED_FOLDER
 
@@ -107,6 +111,35 @@ def test_a_sign_on_a_still_camera_is_left_alone_unless_asked_for() -> None:
     assert Text().detect(clip) == []
     (sign,) = Text(scene=True, method="strokes").detect(clip)
     assert (sign.start, sign.stop) == (0, FRAMES)
+
+
+@pytest.mark.parametrize("passes", [False, True])
+def test_a_title_that_fades_in_with_its_shot_is_found_if_something_passes_behind_it(passes: bool) -> None:
+    frames = background(FRAMES, 0)
+    for frame, picture in enumerate(frames if passes else ()):
+        picture[40:140, 110 + frame : 140 + frame] = 20
+    light = np.minimum(np.arange(1, FRAMES + 1) / 25, 1)[:, None, None, None]
+    faded = (light * blend(frames, text_layer("An unlucky bird", 84, 90, 0), lambda _: 1.0)).astype(np.uint8)
+    assert masked(Text(size=WIDTH).detect(footage(faded)))[10:].any((1, 2)).all() == passes
+
+
+def test_a_letter_that_the_network_for_glyphs_overlooks_is_masked(monkeypatch: pytest.MonkeyPatch) -> None:
+    probability = GlyphNetwork.probability
+
+    def with_gap(*arguments: Any) -> np.ndarray:
+        found = probability(*arguments)
+        found[:, found.shape[1] // 2 - 7 : found.shape[1] // 2 + 7] = 0
+        return found
+
+    monkeypatch.setattr(GlyphNetwork, "probability", with_gap)
+    found = Text().detect(footage(blend(background(FRAMES, 2), LINE, shown)))
+    assert masked(found)[20][LINE[1][..., 0] > 0.5].mean() > 0.99
+
+
+def test_where_no_text_is_found_the_summary_tells_of_that_of_the_scene(tmp_path: Path) -> None:
+    clip = written(tmp_path / "clip.mkv", background(3, 0))
+    report = vidinpaint.inpaint(clip, "text", tmp_path / "result.mkv")
+    assert OF_THE_SCENE in report.notes
 
 
 def test_a_centred_title_that_stays_is_found_if_the_picture_moves_behind_it() -> None:

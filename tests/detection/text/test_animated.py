@@ -1,6 +1,7 @@
 """Animated captions: each step is given the mask of the line at rest, and has to cover the other frames."""
 
 from collections.abc import Callable
+from dataclasses import replace
 
 import cv2
 import numpy as np
@@ -13,7 +14,7 @@ from vidinpaint.detection.text.animated.caption import Caption
 from vidinpaint.detection.text.animated.edges import LetterEdges, crowding
 from vidinpaint.detection.text.animated.entrances import entrances_and_exits
 from vidinpaint.detection.text.animated.highlights import Highlights
-from vidinpaint.detection.text.animated.runs import LONGEST, in_runs
+from vidinpaint.detection.text.animated.runs import LONGEST, in_runs, joined
 from vidinpaint.detection.text.animated.single_frames import SingleFrames
 from vidinpaint.detection.text.animated.uncovered import uncovered_letters
 from vidinpaint.detection.text.glow import with_glow
@@ -151,6 +152,8 @@ def test_a_coloured_glow_is_masked_with_the_letters(columns: int) -> None:
     line = at_rest(frames, clip([LINE])[1], 0, 1).line
     mask = with_glow(line, frames[0]).drawn(FRAME)
     assert mask[glow > 0.1].all() if columns == WIDTH else np.array_equal(mask, line.drawn(FRAME))
+    moving = joined([replace(line, start=frame, stop=frame + 1, box=line.box.moved(frame - 1, 0)) for frame in (0, 1)])
+    assert np.array_equal(draw([with_glow(moving, frames[0])], 0, 2, HEIGHT, WIDTH), [np.roll(mask, -1, 1), mask])
 
 
 def test_the_mask_source_covers_a_line_that_pops_up_and_a_short_one_after_it() -> None:

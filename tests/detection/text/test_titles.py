@@ -11,7 +11,7 @@ from vidinpaint.core.window import Box
 from vidinpaint.detection.detection import draw
 from vidinpaint.detection.text.samples import Track
 from vidinpaint.detection.text.titles.following import followed
-from vidinpaint.detection.text.titles.ways import LONGEST, ways_of
+from vidinpaint.detection.text.titles.ways import AT_ONCE, LONGEST, ways_of
 from vidinpaint.masks.sources.text import Text
 from vidinpaint.numerics.affine import mapped, seen_through
 
@@ -115,3 +115,8 @@ def test_lines_above_one_another_have_ways_of_their_own_and_a_long_way_is_divide
     ways = ways_of(tracks, clip)
     assert [len({track.box for track in way.tracks}) for way in ways] == [1] * 4
     assert max(way.tracks[-1].last - way.tracks[0].first for way in ways) <= 25 * LONGEST
+
+
+def test_of_many_lines_that_move_only_the_tallest_are_followed() -> None:
+    tracks = [Track(Box(20, 20 * line, 150, 10 + line), 0, 20, 0.99, -1, 30, (0, 10, 20)) for line in range(8)]
+    assert [way.tracks for way in ways_of(tracks, footage(PLAIN))] == [[track] for track in tracks[::-1][:AT_ONCE]]

@@ -20,6 +20,7 @@ SURE, POSSIBLE = 0.8, 0.3  # probability from which a pixel holds text, and from
 MOST = 0.5
 """Part of the strokes that the network must find; text of the scene is not what it was trained for. Without it, what is
 around the strokes tells the outline."""
+AGREE = 0.8  # of what the network for mattes finds, that the other one finds, too
 SHADED = 0.47
 """Mean probability between the strokes of a shaded box, from which it is one. Measured: 0.50 and more in real ones, up
 to 0.45 where edges of the scene look like one."""
@@ -29,6 +30,7 @@ PINHOLE = 0.12  # heights of a line: strokes in a smaller hole of its mask belon
 SLIT = np.ones((3, 3), np.uint8)  # narrower gaps have no chroma of their own, and would stay as coloured specks
 OUTLINE = 3  # pixels
 AS_MARK = 0.25  # weight of the network for mattes, which rejects what only looks like a part of the line
+BESIDE = 1 / 8  # heights of a line
 SLACK = 0.15  # by which a line may exceed its box, in heights of the box
 
 
@@ -46,6 +48,10 @@ class Glyphs:
     strokes: np.ndarray
     background: np.ndarray
     statistics: LineStatistics
+
+    def beside(self, height: int) -> np.ndarray:
+        """bool (h, w): the background that even a small sign would hold; height: of the line's box, in pixels."""
+        return np.asarray(dilate(self.mask, max(2, round(BESIDE * height))) & self.background)
 
 
 def glyphs_of(
@@ -76,6 +82,7 @@ def glyphs_of(
     agreed = _likely(own_opinion ** (1 - AS_MARK) * as_mark**AS_MARK)
     text, growth = _likely(own_opinion) & dilate(agreed, 1, "square"), GROWTH  # a narrower edge left specks
     text |= dilate(text, OUTLINE) & ~dilate(as_mark < SURE, 1, "square")  # a gap in the outline, as at the tail of a j
+    text |= _overlooked(text, as_mark, _covered(shape, look.box, [own], -round(SLACK * height)))
     shaded = np.zeros(shape, bool) if shade is None else _covered(shape, look.box, [shade.box], 0)
     if shade is not None and _is_box(shade, shaded & usable, strokes, own_opinion, as_mark):
         text = strokes | shaded
@@ -90,6 +97,12 @@ def glyphs_of(
 
 def _likely(probability: np.ndarray) -> np.ndarray:
     return parts_at(probability > SURE, probability > POSSIBLE)
+
+
+def _overlooked(text: np.ndarray, as_mark: np.ndarray, core: np.ndarray) -> np.ndarray:
+    """What the network for mattes finds in the core of a line's box, if the rest of the line shows it to be right."""
+    sure = core & (as_mark > SURE)
+    return sure & (np.count_nonzero(sure & text) > AGREE * np.count_nonzero(sure))
 
 
 def _is_box(shade: Shade, part: np.ndarray, strokes: np.ndarray, own: np.ndarray, as_mark: np.ndarray) -> bool:

@@ -3,8 +3,8 @@
 Text of the scene moves with the camera; text laid over it does not, while what is behind it may move. On a still camera
 motion says nothing: then text counts as laid over the scene if it appears or goes while the picture around it remains,
 if it stays across a cut, or if it is where subtitles are; and so do the other lines of the same subtitle. Text that is
-there for the whole clip counts only there, or as a centred title behind which the picture moves: elsewhere it is a
-sign, a score board or the name of a channel.
+there for the whole clip counts only there, or as a centred title behind which something moves: elsewhere it is a
+sign, a score board or the name of a channel. Text that moves by itself is left to `titles/`.
 
 Pages and screens are full of text, which also comes and goes: there only subtitles count that come or go alone.
 """
@@ -30,6 +30,7 @@ WHOLE = 0.8  # of the length of a line: with less in its mask, the letters of th
 SEEN = 0.3  # visibility from which a frame tells where the text is
 MOVES = 3.0  # times that the background varies more than the strokes, from which it moves behind them
 CORES = 0.2  # of the pixels of thin strokes: those that nothing shines through
+AS_BRIGHT, PART = 3.0, 0.75  # grey levels; and the quantile that tells of a thing behind a part of a line
 REMAINS = 3.0  # times that the strokes change more than the background, from which only they appear or go
 BRIEF = 0.2  # seconds, shorter than any text that can be read
 CENTRED = 0.12  # of the width, by which the middle of a subtitle lies beside that of the frame at most
@@ -68,8 +69,10 @@ def is_overlay(
     placed = is_placed(look.track.box, footage)
     if placed and not page:
         return True
+    is_title = is_centred(look.track.box, footage) and not page
+    if is_title and _is_in_front(glyphs, look.track.box.height):
+        return True
     if whole:
-        is_title = is_centred(look.track.box, footage) and not page
         return is_title and moves_behind(statistics, strokes, background, CORES)
     if any(start < cut < stop for cut, _ in footage.shots):
         return True
@@ -166,6 +169,21 @@ def moments_alone(statistics: LineStatistics, strokes: np.ndarray, background: n
         for change, moment in zip(statistics.changes, statistics.moments)
         if float(np.median(change[strokes])) > REMAINS * float(np.median(change[background])) + 3
     ]
+
+
+def _is_in_front(glyphs: Glyphs, height: int) -> bool:
+    """Whether something moves right beside the letters, in the frames in which they have their usual brightness.
+
+    So a title is told that fades in and out with its shot, and has a still picture behind most of it.
+    """
+    frames, beside = glyphs.statistics.frames.astype(np.float32), glyphs.beside(height)
+    if not beside.any():
+        return False
+    levels = np.median(frames[:, glyphs.strokes], axis=1)
+    usual = frames[np.abs(levels - np.quantile(levels, 0.5, method="lower")) < AS_BRIGHT]
+    deviation = np.abs(usual - usual.mean(0)).mean(0)
+    steady, moving = (np.quantile(deviation[part], PART) for part in (glyphs.strokes, beside))
+    return bool(moving > MOVES * steady + 2)
 
 
 def _are_next(line: Box, other: Box) -> bool:

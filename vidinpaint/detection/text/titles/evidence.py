@@ -9,6 +9,7 @@ from itertools import pairwise
 import numpy as np
 
 from vidinpaint.detection.footage import Footage
+from vidinpaint.detection.text.glyphs import BESIDE
 from vidinpaint.detection.text.overlay import CORES, is_centred, moments_alone, moves_behind
 from vidinpaint.detection.text.titles.title import Title
 from vidinpaint.numerics.affine import seen_through
@@ -17,7 +18,6 @@ from vidinpaint.numerics.local_mean import local_mean
 from vidinpaint.numerics.morphology import dilate
 
 LEAST_WAY = 2.0  # pixels that a corner of the line moves, at least
-BESIDE = 1 / 8  # heights of a line: the surroundings of its letters that even a small sign would hold
 INSIDE = 0.75  # of a line that is in the frame as it comes or goes, at least
 APART = 0.2  # seconds between frames that are compared
 DETAIL, FLAT = 0.1, 1.0  # heights of a line: what is finer tells how its surroundings move, from so many grey levels
@@ -31,7 +31,7 @@ def is_title(title: Title, grey: np.ndarray, footage: Footage) -> bool:
     if np.ptp([*map(title.corners, title.shown)], axis=0).max() < LEAST_WAY:
         return False
     glyphs, shown = title.glyphs, title.shown
-    beside = dilate(glyphs.mask, max(2, round(BESIDE * title.look.track.box.height))) & glyphs.background
+    beside = glyphs.beside(title.look.track.box.height)
     if not beside.any():
         return False
     cuts = {moment for shot in footage.shots for moment in shot}

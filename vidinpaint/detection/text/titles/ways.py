@@ -6,6 +6,7 @@ from functools import reduce
 import cv2
 import numpy as np
 
+from vidinpaint.core.ranges import by_time
 from vidinpaint.core.window import Box
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.text.captions import around
@@ -15,7 +16,8 @@ from vidinpaint.numerics.affine import from_blocks, translation
 
 SURE, WIDE = 0.85, 2.5  # score of the detector, and width in heights, of a line that is worth following
 SAMPLES = 3  # frames in which it was found, at least
-LONGEST = 10.0  # seconds between the beginnings of the tracks of one way; a longer one is divided
+LONGEST, FARTHEST = 10.0, 6.0  # seconds of a way, and heights that its line moves; a longer one is divided
+AT_ONCE = 4  # ways
 FADE = 0.6  # seconds beyond the sampled frames without the line, in which it may still be faint
 ROOM = 3.0, 2.0  # heights of the line beside its boxes, and above and below them, in which it may be
 TALLEST = 56  # pixels: larger lines are scaled down to it, because all frames of a way are in memory
@@ -74,16 +76,34 @@ def ways_of(tracks: list[Track], footage: Footage) -> list[Way]:
     """The ways that are seen long and clearly enough to be those of titles."""
     ways: list[list[Track]] = []
     going: list[list[Track]] = []
-    longest = footage.frames_in(LONGEST)
-    clear = [track for track in tracks if _is_clear(track) and track.last - track.first <= longest]
-    for track in sorted(clear, key=Track.frames):
-        going = [way for way in going if way[-1].last >= track.after and track.first - way[0].first <= longest]
-        if before := [way for way in going if _goes_on(way[-1], track)]:
+    for track in sorted((one for one in tracks if _is_clear(one) and _fits([one], footage)), key=Track.frames):
+        going = [way for way in going if way[-1].last >= track.after]
+        if before := [way for way in going if _goes_on(way[-1], track) and _fits([*way, track], footage)]:
             max(before, key=lambda way: share(way[-1].box, track.box)).append(track)
         else:
             ways.append([track])
             going.append(ways[-1])
-    return [Way.of(way, footage) for way in ways if sum(len(track.found) for track in way) >= SAMPLES]
+    return _tallest([Way.of(way, footage) for way in ways if sum(len(track.found) for track in way) >= SAMPLES])
+
+
+def _fits(tracks: list[Track], footage: Footage) -> bool:
+    """Whether they are near enough to each other, in time and place, for their pictures to be held in memory."""
+    _, line = middle_one(tracks).in_the_middle()
+    all_of_it = reduce(Box.union, (track.box for track in tracks))
+    is_near = max(all_of_it.width - line.width, all_of_it.height - line.height) <= FARTHEST * line.height
+    return is_near and tracks[-1].last - tracks[0].first <= footage.frames_in(LONGEST)
+
+
+def _tallest(ways: list[Way]) -> list[Way]:
+    """Without those that are seen together with many taller ones: a page or a street is full of text that moves."""
+    ranked = sorted(ways, key=lambda way: -_height(middle_one(way.tracks)))
+    during = by_time(list(enumerate(ranked)), lambda item: (item[1].tracks[0].first, item[1].tracks[-1].last + 1))
+
+    def taller(rank: int, way: Way) -> int:
+        frame, _ = middle_one(way.tracks).in_the_middle()
+        return sum(other < rank for other, _ in during(frame, frame + 1))
+
+    return [way for rank, way in enumerate(ranked) if taller(rank, way) < AT_ONCE]
 
 
 def _height(track: Track) -> int:

@@ -33,8 +33,8 @@ from vidinpaint.detection.text.whole_lines import whole_line
 from vidinpaint.numerics.threads import made_ahead
 
 ROUNDS = 3  # of looking for short words beside those that were found, each of which may tell of another one
-LONG = 2.0  # seconds
-TALLEST = 0.2  # of the frame's height; what is higher is no line of subtitles
+LONG = 2.0  # seconds in which a letter would have been found more than once
+TALLEST = 0.2  # of the frame's height; what is higher is no line of subtitles or credits
 TALLEST_TITLE, CERTAIN = 1 / 3, 0.97  # the same of a title, and the score of the detector that such a line needs
 
 
@@ -53,7 +53,7 @@ def find_text(footage: Footage, find: FindLines, only: Area, without: Area, scen
     still = [track for track in still if track not in passed and not _is_chance(track, footage)]
     captions, others, restless = _resting_lines(footage, still, find, search.network, scene)
     others += moving_lines(footage, chains, search.network)
-    titles = moving_titles(footage, [*restless, *slow], {*slow, *restless} if scene else {*slow}, search)
+    titles = moving_titles(footage, [*restless, *slow], search, scene)
     lines = [*in_every_frame(footage, captions, titles, others, search), *others]
     return sorted(lines, key=lambda line: (line.start, line.box))
 
@@ -121,7 +121,7 @@ def _follow(footage: Footage, find: FindLines, counts: Callable[[Found], bool]) 
         at_hand = {previous: at_hand.get(previous, picture), frame: picture}  # the reader is busy with later ones
         lines[frame] = list(filter(counts, find(picture)))
         linker.add(frame, lines[frame])
-        moving.add(frame, picture, lines[frame])
+        moving.add(frame, picture, [line for line in lines[frame] if line.box.height <= TALLEST * footage.height])
         footage.progress(frame - previous)
     for frame in sorted(hiding_words(linker.finish(len(footage)))):
         lines[frame] = list(filter(counts, find(read(frame))))

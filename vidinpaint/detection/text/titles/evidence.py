@@ -22,8 +22,7 @@ INSIDE = 0.75  # of a line that is in the frame as it comes or goes, at least
 APART = 0.2  # seconds between frames that are compared
 DETAIL, FLAT = 0.1, 1.0  # heights of a line: what is finer tells how its surroundings move, from so many grey levels
 ALONG, BETTER = 0.2, 0.05
-"""Correlation of the surroundings along the line's motion from which they share it, and by which it exceeds that at
-rest. Measured: titles reach 0.6 and 0.07, but not both; text of the scene has 0.26 and 0.07 at least."""
+"""Correlation of the surroundings along the line's motion from which they share it, and its lead over that at rest."""
 
 
 def is_title(title: Title, grey: np.ndarray, footage: Footage) -> bool:

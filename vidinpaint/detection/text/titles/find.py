@@ -27,12 +27,12 @@ from vidinpaint.numerics.affine import seen_through, translation
 SHORTEST = 0.6  # seconds for which a title can be followed
 
 
-def moving_titles(footage: Footage, tracks: list[Track], sure: set[Track], search: SingleFrames) -> list[Caption]:
-    """Those among the tracks of lines that do not rest; sure: tracks that count however they move."""
+def moving_titles(footage: Footage, tracks: list[Track], search: SingleFrames, scene: bool) -> list[Caption]:
+    """Those among the tracks of lines that do not rest; scene: whether text of the scene counts as well."""
     found: list[Caption] = []
     for way, grey in _with_pictures(ways_of(tracks, footage), footage):
         for title in _lines_on(way, grey, footage, search):
-            found += title.captions() if sure.intersection(way.tracks) or is_title(title, grey, footage) else []
+            found += title.captions() if scene or is_title(title, grey, footage) else []
     return found
 
 
@@ -40,10 +40,8 @@ def _with_pictures(ways: list[Way], footage: Footage) -> Iterator[tuple[Way, np.
     """Each way with uint8 (T, h, w), its picture in all of its frames; the clip is read once for each plane."""
 
     def of_plane(plane: int, ways: list[Way]) -> Iterator[tuple[Way, np.ndarray]]:
-        wanted = [way.frames for way in ways]
-        for number, grey in gather(
-            in_plane(footage, plane), wanted, lambda number, _, grey: ways[number].picture(grey)
-        ):
+        seen, wanted = in_plane(footage, plane), [way.frames for way in ways]
+        for number, grey in gather(seen, wanted, lambda number, _, grey: ways[number].picture(grey)):
             yield ways[number], grey
 
     for plane in sorted({way.plane for way in ways}):

@@ -17,6 +17,7 @@ SAMPLED = 7  # step between the pixels that tell how much brightness changes
 STEADY, CHANGING = 3 / 255, 6 / 255  # that change in the median: under steady light up to 3.4, under stage lamps from 4
 LEAST_SHARE = 0.2  # of the change of colour that is kept
 BESIDE, CLIPPED = 4, 1 / 3  # pixels around the masks, and the share of them from which a clipped colour counts
+EVERY = 7  # step between the frames that are looked at for that
 
 
 def without_bleed(change: np.ndarray, found: np.ndarray) -> np.ndarray:
@@ -41,4 +42,4 @@ def is_tinted(frames: np.ndarray, masks: np.ndarray, levels: Levels) -> bool:
         beside = frames[t][dilate(masks[t], BESIDE) & ~masks[t]]
         return np.count_nonzero((beside > levels.gain[t] * MAX_LEVEL + levels.offset[t]).any(1)) / max(1, len(beside))
 
-    return any(clipped(t) > CLIPPED for t in levels.changed[::SAMPLED])
+    return any(clipped(t) > CLIPPED for t in levels.changed[::EVERY])

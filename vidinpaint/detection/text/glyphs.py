@@ -8,6 +8,7 @@ from vidinpaint.core.window import Box
 from vidinpaint.detection.text.fill import fill_of
 from vidinpaint.detection.text.glyph_network import GlyphNetwork
 from vidinpaint.detection.text.looks import Look
+from vidinpaint.detection.text.planes import core
 from vidinpaint.detection.text.reach import surrounded
 from vidinpaint.detection.text.shade import Shade
 from vidinpaint.detection.text.statistics import LineStatistics, line_statistics
@@ -30,7 +31,7 @@ PINHOLE = 0.12  # heights of a line: strokes in a smaller hole of its mask belon
 SLIT = np.ones((3, 3), np.uint8)  # narrower gaps have no chroma of their own, and would stay as coloured specks
 OUTLINE = 3  # pixels
 AS_MARK = 0.25  # weight of the network for mattes, which rejects what only looks like a part of the line
-BESIDE = 1 / 8  # heights of a line
+BESIDE = 1 / 8  # heights of a line: the least margin around the letters of a sign
 SLACK = 0.15  # by which a line may exceed its box, in heights of the box
 
 
@@ -82,7 +83,7 @@ def glyphs_of(
     agreed = _likely(own_opinion ** (1 - AS_MARK) * as_mark**AS_MARK)
     text, growth = _likely(own_opinion) & dilate(agreed, 1, "square"), GROWTH  # a narrower edge left specks
     text |= dilate(text, OUTLINE) & ~dilate(as_mark < SURE, 1, "square")  # a gap in the outline, as at the tail of a j
-    text |= _overlooked(text, as_mark, _covered(shape, look.box, [own], -round(SLACK * height)))
+    text |= _overlooked(text, as_mark, _covered(shape, look.box, [core(own)], 0))
     shaded = np.zeros(shape, bool) if shade is None else _covered(shape, look.box, [shade.box], 0)
     if shade is not None and _is_box(shade, shaded & usable, strokes, own_opinion, as_mark):
         text = strokes | shaded
@@ -99,9 +100,9 @@ def _likely(probability: np.ndarray) -> np.ndarray:
     return parts_at(probability > SURE, probability > POSSIBLE)
 
 
-def _overlooked(text: np.ndarray, as_mark: np.ndarray, core: np.ndarray) -> np.ndarray:
+def _overlooked(text: np.ndarray, as_mark: np.ndarray, inner: np.ndarray) -> np.ndarray:
     """What the network for mattes finds in the core of a line's box, if the rest of the line shows it to be right."""
-    sure = core & (as_mark > SURE)
+    sure = inner & (as_mark > SURE)
     return sure & (np.count_nonzero(sure & text) > AGREE * np.count_nonzero(sure))
 
 

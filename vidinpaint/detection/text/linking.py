@@ -9,7 +9,7 @@ ALIKE = 0.45
 """Correlation of high frequencies from which two looks at the same place are the same text. Measured on imposed
 subtitles: the same line over another background has 0.48 and more (outlined 0.85), another line there at most 0.16."""
 SHARED = 0.4  # of the smaller box, from which two boxes are of the same line
-SAME = 0.5  # the same, of boxes that were found in different ways
+SAME = 0.5  # of the smaller box, from which two boxes are of the same line, found twice
 TALLER = 1.4  # times the height of a line, from which a box is of more than this line
 WIDER = 2.0  # times the width of a line, from which a taller box is of another line
 LONGER = 1.5  # times the width of a line, from which another one at its place may only have a part that looks like it

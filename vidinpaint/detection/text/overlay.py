@@ -30,7 +30,8 @@ WHOLE = 0.8  # of the length of a line: with less in its mask, the letters of th
 SEEN = 0.3  # visibility from which a frame tells where the text is
 MOVES = 3.0  # times that the background varies more than the strokes, from which it moves behind them
 CORES = 0.2  # of the pixels of thin strokes: those that nothing shines through
-AS_BRIGHT, PART = 3.0, 0.75  # grey levels; and the quantile that tells of a thing behind a part of a line
+AS_BRIGHT = 3.0  # grey levels by which letters may differ from their usual brightness
+PART = 0.75  # quantile of the deviations: motion behind a quarter of a line is enough
 REMAINS = 3.0  # times that the strokes change more than the background, from which only they appear or go
 BRIEF = 0.2  # seconds, shorter than any text that can be read
 CENTRED = 0.12  # of the width, by which the middle of a subtitle lies beside that of the frame at most
@@ -142,7 +143,7 @@ def motion(look: Look, level: np.ndarray, strokes: np.ndarray, shown: tuple[int,
 
 
 def rests(look: Look, glyphs: Glyphs, shown: tuple[int, int], visibility: np.ndarray) -> bool:
-    """Whether both ends of a line stay at their place; as a whole, one that zooms or turns does so, too."""
+    """Whether both ends of a line stay at their place; its middle stays even if it zooms or turns."""
     own, columns = look.track.box.within(look.box), np.arange(look.box.width)
     ends = (glyphs.strokes & end for end in (columns < own.x + own.width / 3, columns > own.x + own.width * 2 / 3))
     is_whole = int(np.ptp(np.flatnonzero(glyphs.mask.any(0)))) > WHOLE * (own.width - own.height)
@@ -174,7 +175,7 @@ def moments_alone(statistics: LineStatistics, strokes: np.ndarray, background: n
 def _is_in_front(glyphs: Glyphs, height: int) -> bool:
     """Whether something moves right beside the letters, in the frames in which they have their usual brightness.
 
-    So a title is told that fades in and out with its shot, and has a still picture behind most of it.
+    This finds a title that fades in and out with its shot, even if most of the picture behind it is still.
     """
     frames, beside = glyphs.statistics.frames.astype(np.float32), glyphs.beside(height)
     if not beside.any():

@@ -6,6 +6,8 @@ from fractions import Fraction
 
 import numpy as np
 
+from vidinpaint.detection.detection import Detection
+
 ReadFrames = Callable[[int, int], np.ndarray]
 
 
@@ -23,6 +25,7 @@ class Footage:
     warmth         warmth(start, stop): uint8 (stop - start, H, W), red chroma less blue chroma, 128 where it is grey;
                    cheaper than `rgb`. Default: None, only `rgb` tells
     progress       called with the number of frames that a pass over the clip has got further
+    known          what other masks have found in it already, and stays at its place. Default: nothing
 
     Reading frames in order is cheap; a jump costs the decoding from the keyframe before.
     """
@@ -37,6 +40,7 @@ class Footage:
     begin: Fraction = Fraction(0)
     first: int = 0
     warmth: ReadFrames | None = None
+    known: tuple[Detection, ...] = ()
 
     def __len__(self) -> int:
         return len(self.times)
@@ -46,7 +50,7 @@ class Footage:
         return round(seconds * (len(self) - 1) / (self.times[-1] or 1))
 
     def cut(self, start: int, stop: int) -> "Footage":
-        """The frames start:stop, counted from 0."""
+        """The frames start:stop, counted from 0; nothing is `known` of them."""
         shots = [(max(first, start) - start, min(last, stop) - start) for first, last in self.shots]
         return replace(
             self,
@@ -57,6 +61,7 @@ class Footage:
             rgb=_from(start, self.rgb),
             grey=_from(start, self.grey),
             warmth=self.warmth and _from(start, self.warmth),
+            known=(),
         )
 
 

@@ -38,15 +38,15 @@ class Detect:
         zero = reader.locate(timeline.pts).zero
         with reader.reopen() as own_reader:
             footage = open_footage(own_reader, timeline.pts, timeline.shots, progress.advance)
-            found: list[tuple[Detection, ...] | None] = []
-            for spec, source in zip(mask_specs, sources):
+            found: list[tuple[Detection, ...] | None] = [None] * len(sources)
+            for index in sorted(range(len(sources)), key=lambda one: mask_specs[one].kind == "text"):  # after marks
+                spec, source = mask_specs[index], sources[index]
                 if not isinstance(source, DetectingSource):
-                    found.append(None)
                     continue
                 progress.begin(f"find {spec.kind}", None)
                 start, stop = frames_between(spec.start, spec.stop, timeline.pts, timeline.time_base, zero)
                 _keep_if_small(own_reader, timeline, start, stop)
-                found.append(_search(source, footage, start, stop))
+                found[index] = _search(source, footage, start, stop, Detections(tuple(found)).all)
         return Detections(tuple(found))
 
 
@@ -58,10 +58,14 @@ def _keep_if_small(reader: Reader, timeline: Timeline, start: int, stop: int) ->
         reader.read(timeline.pts, start, stop)
 
 
-def _search(source: DetectingSource, footage: Footage, start: int, stop: int) -> tuple[Detection, ...]:
+def _search(
+    source: DetectingSource, footage: Footage, start: int, stop: int, known: list[Detection]
+) -> tuple[Detection, ...]:
     """What a source finds in the frames start:stop, by their numbers in the whole footage."""
     if start >= stop:
         return ()
-    part = footage.cut(start, stop)
+    resting = (one for one in known if not one.path and one.start < stop and start < one.stop)
+    there = (replace(one, start=max(one.start, start) - start, stop=min(one.stop, stop) - start) for one in resting)
+    part = replace(footage.cut(start, stop), known=tuple(there))
     found = (with_whole_clock(one, part) for one in source.detect(part))
     return tuple(replace(one, start=one.start + start, stop=one.stop + start) for one in found)

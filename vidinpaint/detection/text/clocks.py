@@ -17,8 +17,7 @@ HELD = 0.1  # of the box of a line, that its mask covers at least
 
 def with_whole_clock(found: Detection, footage: Footage) -> Detection:
     """Text or a mark as it was found; or, if its digits change, as text whose mask holds the line from these on."""
-    lasts = found.stop - found.start == len(footage) or seconds(footage, found.start, found.stop) >= LASTING
-    if found.kind not in ("text", "mark") or found.path or not lasts:
+    if found.kind not in ("text", "mark") or found.path or not lasts(found, footage):
         return found
     size = footage.width, footage.height
     seen = found.box.expanded(round(BESIDE * footage.width), round(ABOVE * footage.height), *size)
@@ -32,3 +31,8 @@ def with_whole_clock(found: Detection, footage: Footage) -> Detection:
     mask[rest_of_line(mask, text.box, min(columns)).slices] = True
     box, mask = trimmed(seen, mask)
     return replace(found, kind="text", box=box, mask=mask)
+
+
+def lasts(found: Detection, footage: Footage) -> bool:
+    """Whether something is there for the whole clip, or for longer than any subtitle."""
+    return found.stop - found.start == len(footage) or seconds(footage, found.start, found.stop) >= LASTING

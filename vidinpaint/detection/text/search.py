@@ -17,6 +17,7 @@ from vidinpaint.detection.text.captions import TURN, closely, hiding_words, over
 from vidinpaint.detection.text.comparisons import Comparisons
 from vidinpaint.detection.text.glyph_network import GlyphNetwork
 from vidinpaint.detection.text.glyphs import glyphs_of
+from vidinpaint.detection.text.known_marks import without_marks
 from vidinpaint.detection.text.linking import SAME, Linker, share
 from vidinpaint.detection.text.looks import Look, looks_at
 from vidinpaint.detection.text.moving import Chain, MovingLinker, overlays, passes
@@ -47,6 +48,7 @@ def find_text(footage: Footage, find: FindLines, only: Area, without: Area, scen
     """
     search = SingleFrames(find, lambda line: _counts(line, footage, only, without), GlyphNetwork())
     still, chains = _follow(footage, find, search.counts)
+    still = without_marks(still, footage)
     moving = by_time(chains, Chain.frames)
     passed = {track for track in still if any(passes(chain, track) for chain in moving(*track.frames()))}
     slow = [track for track in still if track in passed and len(track.found) > 1]  # words move evenly as a line zooms

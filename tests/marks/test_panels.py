@@ -131,3 +131,9 @@ def test_room_that_a_box_leaves_at_one_side_is_inpainted() -> None:
     alpha = estimate(over(MOVING, 0.5 * (BAR & (X > 90)), BLACK), rough(BAR)).template.alpha
     assert (alpha[BAR & (X < 90)] == 1).all()
     assert alpha[BAR & (X > 100)].min() < 1
+
+
+def test_a_rectangle_of_the_scene_under_a_mask_of_letters_is_no_panel() -> None:
+    frames, mask = over(STILL, 0.6 * BAR, BLACK), rough(BAR)
+    assert estimate(frames, mask).panel
+    assert not estimate(frames, mask & (X % 10 < 6)).panel

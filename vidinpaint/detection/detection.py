@@ -97,6 +97,14 @@ def draw(detections: Iterable[Detection], start: int, stop: int, height: int, wi
     return masks
 
 
+def covered_share(box: Box, pixels: np.ndarray, detections: Iterable[Detection]) -> float:
+    """0 to 1: how many of some pixels of a box, bool (box.height, box.width), the first masks of detections cover."""
+    covered = np.zeros_like(pixels)
+    for detection in detections:
+        covered |= detection.drawn(box)
+    return float(covered[pixels].sum() / max(pixels.sum(), 1))
+
+
 def packed(mask: np.ndarray) -> bytes:
     """A mask bool (h, w) as a small PNG image."""
     values = mask.astype(np.uint8) * 255

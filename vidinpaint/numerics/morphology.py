@@ -1,5 +1,6 @@
 """Morphology of masks: `dilate` widens them, `distance_outside` measures how deep a pixel lies in them."""
 
+from collections.abc import Iterator
 from functools import lru_cache
 from math import prod
 from typing import Literal
@@ -196,6 +197,12 @@ def _flood(parts, left, runs):  # type: ignore[no-untyped-def]
                     parts[y, x], left[y, x] = True, False
                 runs[count, 0], runs[count, 1], runs[count, 2] = y, start, stop
                 count += 1
+
+
+def groups_of(mask: np.ndarray, reach: int) -> Iterator[np.ndarray]:
+    """bool (h, w) each: the parts of a mask bool (h, w), together where they would touch if widened by `reach`."""
+    count, labels = cv2.connectedComponents(dilate(mask, reach).view(np.uint8))
+    return (mask & (labels == label) for label in range(1, count))
 
 
 def without_pinholes(mask: np.ndarray, largest: float) -> np.ndarray:

@@ -1,5 +1,6 @@
 """EstimateMarks and MaskMarks: which parts of the masks are marks, how they blend, and which pixels they change."""
 
+from collections import defaultdict
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import ClassVar
@@ -12,10 +13,12 @@ from vidinpaint.core.settings import Settings, setting
 from vidinpaint.detection.detection import Detections
 from vidinpaint.detection.text.changing_mark import changing_pixels
 from vidinpaint.marks.estimated_mark import EstimatedMark, estimate_mark
+from vidinpaint.marks.estimation import nothing
 from vidinpaint.marks.known_mark import place_mark
 from vidinpaint.marks.phases import phases, without_dips
 from vidinpaint.marks.placed import Marks, PlacedMark
 from vidinpaint.marks.remaining_outline import missed_parts
+from vidinpaint.marks.shared_template import shared_templates
 from vidinpaint.marks.template import Template
 from vidinpaint.marks.template_file import read_template
 from vidinpaint.marks.template_fit import is_opaque, is_whole, needs_synthesis, pixels_to_inpaint, template_fits
@@ -58,14 +61,35 @@ class EstimateMarks(Settings):
         regions = [(region, _found_as(region, info, detections)) for region in still_regions(given_masks, shortest)]
         regions = [(region, kinds) for region, kinds in regions if kinds != {"text"}]
         progress.begin("estimate marks", len(regions), "mark")
-        placed = []
+        placed: dict[RegionFrames, list[PlacedMark]] = {}
         with reader.reopen() as own_reader:
             for region, kinds in regions:
                 frames = RegionFrames(own_reader, timeline, region)
                 mark = _place(frames, known) if known else None
-                placed += [mark] if mark else _estimate(frames, bool(kinds))
+                placed[frames] = [mark] if mark else _estimate(frames, bool(kinds))
                 progress.advance(1)
-        return Marks(tuple(placed))
+        placed |= {} if known else _copies(placed, info)
+        return Marks(tuple(mark for marks in placed.values() for mark in marks))
+
+
+def _copies(placed: dict[RegionFrames, list[PlacedMark]], info: VideoInfo) -> dict[RegionFrames, list[PlacedMark]]:
+    """The regions that show copies of one mark at the same time, with the template that they have in common."""
+    together = defaultdict(list)
+    for frames in placed:
+        together[frames.region.start, frames.region.stop].append(frames)
+    copies = {}
+    for group in together.values():
+        marks = [_throughout(frames, placed[frames]) for frames in group]
+        copies |= {group[k]: [mark] for k, mark in shared_templates(marks, info.height, info.width).items()}
+    return copies
+
+
+def _throughout(frames: RegionFrames, marks: list[PlacedMark]) -> PlacedMark:
+    """The mark of all frames of a region; where there is none, one of which only the mask is known."""
+    if len(marks) == 1 and len(marks[0].strength) == len(frames.region):
+        return marks[0]
+    given = frames.given
+    return _placed(frames, nothing(given.shape).template, given, np.ones(len(frames.region), np.float32), 0.0)
 
 
 def _found_as(region: Region, info: VideoInfo, detections: Detections) -> set[str]:

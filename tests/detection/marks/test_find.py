@@ -10,7 +10,10 @@ import pytest
 from vidinpaint.core.window import Box
 from vidinpaint.detection.detection import Detection, draw
 from vidinpaint.detection.footage import Footage
+from vidinpaint.detection.marks import find as search
+from vidinpaint.detection.marks.candidates import Candidate
 from vidinpaint.detection.marks.find import find_marks as find
+from vidinpaint.detection.marks.written import is_placed
 from vidinpaint.detection.text.probability_map import Found
 
 pytestmark = pytest.mark.usefixtures("remembering_networks")
@@ -237,6 +240,22 @@ def test_a_mark_where_nothing_moves_is_found_by_its_text_and_with_its_emblem(opa
     covered, touched = measured(find_marks(footage(frames), LINE), truth)
     assert covered > 0.95
     assert touched < 0.02
+
+
+def test_a_short_word_is_read_as_a_mark() -> None:
+    assert is_placed(Box(32, 9, 44, 27), 320, 560)  # the boxes of "ZDK" and "TV7"
+    assert is_placed(Box(35, 222, 69, 31), 270, 480)
+    assert not is_placed(Box(32, 9, 30, 27), 320, 560)
+
+
+def test_a_rejected_candidate_does_not_hide_the_word_in_it(monkeypatch: pytest.MonkeyPatch) -> None:
+    frames = still_scene()
+    truth = imposed(frames, 8, 8, 0.6)
+    wall = Candidate(Box(4, 4, 200, 200), np.ones((200, 200), bool), 20.0, solid=True, frames=(0, FRAMES))
+    monkeypatch.setattr(search, "_constant_candidates", lambda blocks, _: [(np.ones(len(blocks), bool), wall)])
+    monkeypatch.setattr(search, "confirmed", lambda _, mark: mark if mark.box.width < 100 else None)
+    monkeypatch.setattr(search, "recognised_marks", lambda *_: [])
+    assert measured(find_marks(footage(frames), LINE), truth)[0] > 0.95
 
 
 def test_a_mark_hardly_brighter_than_a_still_scene_is_read_in_its_corner() -> None:

@@ -5,17 +5,20 @@ import numpy as np
 import pytest
 
 from tests.detection.marks.test_find import HEIGHT, WIDTH, footage, panned, texture
+from vidinpaint.core.window import Box
 from vidinpaint.detection.detection import Detection, draw
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.marks.recognised import recognised_marks as recognised
 from vidinpaint.detection.marks.sampling import take_samples
+from vidinpaint.detection.marks.view import view_of
+from vidinpaint.detection.text.probability_map import Found
 
 CORNER, ELSEWHERE = [(24, 19)], [(WIDTH // 3, 2 * HEIGHT // 3)]
 MIDDLE = [(WIDTH // 2 + step, HEIGHT // 2) for step in (-24, 0, 24)]
 
 
-def recognised_marks(clip: Footage) -> list[Detection]:
-    return recognised(clip, take_samples(clip), [])
+def recognised_marks(clip: Footage, *lines: Found) -> list[Detection]:
+    return recognised(clip, take_samples(clip), view_of(clip, 0, len(clip), Box(0, 0, WIDTH, HEIGHT)), [], lambda _: list(lines))
 
 
 def rings(centres: list[tuple[int, int]]) -> np.ndarray:
@@ -44,6 +47,21 @@ def test_an_emblem_is_found_where_marks_are(centres: list[tuple[int, int]]) -> N
 @pytest.mark.parametrize(("centres", "opacity"), [(ELSEWHERE, 0.5), (MIDDLE, 1), (CORNER, 0)])
 def test_signs_and_titles_are_left_alone(centres: list[tuple[int, int]], opacity: float) -> None:
     assert not recognised_marks(still_with(opacity * rings(centres)))
+
+
+def test_an_opaque_emblem_in_a_corner_is_a_mark_unless_the_frame_has_many() -> None:
+    assert_covered(recognised_marks(still_with(rings(CORNER))), rings(CORNER))
+    assert not recognised_marks(still_with(rings([*CORNER, *ELSEWHERE, (150, 40), (150, 90)])))
+
+
+@pytest.mark.parametrize(("opacity", "count"), [(0.5, 1), (1, 0)])
+def test_a_centred_line_tells_a_faint_word_from_what_is_beside_it(opacity: float, count: int) -> None:
+    clip = still_with(opacity * rings([*MIDDLE, (WIDTH // 2 + 48, HEIGHT // 2 + 20)]))
+    assert not recognised_marks(clip)
+    found = recognised_marks(clip, Found(Box(WIDTH // 2 - 36, HEIGHT // 2 - 12, 72, 24), 0.99))
+    assert len(found) == count
+    if found:
+        assert_covered(found, rings(MIDDLE))
 
 
 def test_over_a_picture_that_moves_an_emblem_is_found_anywhere() -> None:

@@ -2,13 +2,14 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
-from itertools import pairwise
+from functools import partial
+from itertools import chain, pairwise
 
 import cv2
 import numpy as np
 
 from vidinpaint.core.window import Box
-from vidinpaint.detection.detection import Detection, trimmed
+from vidinpaint.detection.detection import Detection, covered_share, trimmed
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.marks.border import Border, film_edges, frame_border
 from vidinpaint.detection.marks.candidates import (
@@ -31,10 +32,11 @@ from vidinpaint.detection.marks.lingering import lingering
 from vidinpaint.detection.marks.outline import HALO, outline
 from vidinpaint.detection.marks.passing import passing_candidates, what_passes, without_hidden
 from vidinpaint.detection.marks.presence import ALIKE, Pattern, exact_frames, present_samples, shares_of
-from vidinpaint.detection.marks.recognised import recognised_marks
+from vidinpaint.detection.marks.recognised import recognised_marks, tiled_marks
 from vidinpaint.detection.marks.repeats import completed, elsewhere
 from vidinpaint.detection.marks.sampling import Samples, take_samples
 from vidinpaint.detection.marks.statistics import OUTLINING, BlockStatistics, Gradients
+from vidinpaint.detection.marks.view import view_of
 from vidinpaint.detection.marks.warmth import warmth_of
 from vidinpaint.detection.marks.words import missed_letters
 from vidinpaint.detection.marks.written import chroma_of, read_candidates, scene_of
@@ -52,6 +54,9 @@ MARGIN = 12  # pixels of the clip around the edges that were found, for faint on
 DETAIL = 40  # frames from which the mask is made at full size
 PARTS = 8  # of these frames, for the error of their mean
 
+InBlocks = tuple[np.ndarray, Candidate]
+"""The blocks of samples in which a candidate was found, bool (B,), and the candidate."""
+
 
 def find_marks(footage: Footage, find_lines: FindLines) -> list[Detection]:
     """Logos and watermarks in the order in which they appear; an empty list if there are none.
@@ -59,9 +64,12 @@ def find_marks(footage: Footage, find_lines: FindLines) -> list[Detection]:
     find_lines  finds the lines of text in a picture, by which marks tell themselves where nothing moves
     """
     samples = take_samples(footage)
-    found = _confirmed(footage, _steady_marks(footage, samples, find_lines))
+    view = view_of(footage, 0, len(footage), Box(0, 0, footage.width, footage.height))
+    copies = tiled_marks(footage, samples, view)
+    found = [mark for mark in _steady_marks(footage, samples, find_lines) if not _is_part(mark, copies)]
     found += [rest for mark in found for rest in lingering(footage, mark)]
-    found += _confirmed(footage, recognised_marks(footage, samples, found))
+    found += copies
+    found += _confirmed(footage, recognised_marks(footage, samples, view, found, find_lines))
     return sorted(found, key=lambda one: (one.start, one.box))
 
 
@@ -83,22 +91,32 @@ def _holds(mark: Detection, other: Detection) -> bool:
     return bool(both.sum() > other.mask.sum() / 2)
 
 
+def _is_part(mark: Detection, copies: list[Detection]) -> bool:
+    """Whether the copies of a repeated mark cover most of another one."""
+    then = [one for one in copies if one.start <= mark.middle < one.stop]
+    return covered_share(mark.box, mark.mask, then) > 0.5
+
+
 def _steady_marks(footage: Footage, samples: Samples, find_lines: FindLines) -> list[Detection]:
     """The marks that stay while the picture changes, or that can be read."""
     if len(footage) < MIN_FRAMES:
         return []
     blocks = BlockStatistics(samples)
     border = frame_border(samples.grey)
-    candidates = _candidates(footage, samples, blocks, border, find_lines)
-    found = _found(footage, samples, blocks, border, find_lines, candidates)
+    passed, written = _of_still_shots(footage, samples, blocks, border, find_lines)
+    search = partial(_found, footage, samples, blocks, border, find_lines)
+    found = _confirmed(footage, search(chain(passed, _constant_candidates(blocks, border))))
+    # Only what is confirmed takes the place of a line: else a still wall around it would, which is then rejected.
+    found += _confirmed(footage, search(pair for pair in written if not _is_among(pair[1], found, samples.factor)))
     if found or any(stands_still(blocks.over(stretch)) for stretch in _stretches(len(blocks))):
         return found
     scene = blocks.over(np.ones(len(blocks), bool))
-    del blocks  # which take much memory
+    del blocks, search  # which take much memory
     warmth = warmth_of(footage)
     samples = take_samples(warmth)
     blocks = BlockStatistics(samples)
-    return _found(warmth, samples, blocks, border, find_lines, _constant_candidates(blocks, border, scene))
+    candidates = _constant_candidates(blocks, border, scene)
+    return _confirmed(footage, _found(warmth, samples, blocks, border, find_lines, candidates))
 
 
 def _found(
@@ -107,15 +125,13 @@ def _found(
     blocks: BlockStatistics,
     border: Border,
     find_lines: FindLines,
-    candidates: Iterator[tuple[np.ndarray, Candidate]],
+    candidates: Iterator[InBlocks],
 ) -> list[Detection]:
     """Those candidates that are marks, and the same marks at other places."""
     found: list[Detection] = []
     partly: list[tuple[Candidate, int]] = []
     for stretch, candidate in candidates:
-        start, stop = candidate.frames or (0, len(footage))
-        then = [one for one in found if one.start < stop and start < one.stop]
-        if not any(_same_place(candidate.box, one.box, samples.factor) for one in then):
+        if not _is_among(candidate, found, samples.factor):
             detections = _detections(footage, samples, blocks, border, find_lines, stretch, candidate)
             partly += [(candidate, one.start) for one in detections if one.stop - one.start < WHOLE * len(footage)]
             found += detections
@@ -133,17 +149,24 @@ def _found(
     return sorted(found, key=lambda one: (one.start, one.box))
 
 
+def _is_among(candidate: Candidate, found: list[Detection], factor: int) -> bool:
+    """Whether something was found at the place of a candidate, and in its frames if these are known."""
+    start, stop = candidate.frames or (0, np.inf)
+    return any(one.start < stop and start < one.stop and _same_place(candidate.box, one.box, factor) for one in found)
+
+
 def _blocks_of(samples: Samples, mark: Detection) -> np.ndarray:
     """bool (B,): the blocks of samples in which a mark is seen."""
     shown = (samples.frames >= mark.start) & (samples.frames < mark.stop)
     return np.array([shown[start:stop].any() for start, stop in samples.blocks])
 
 
-def _candidates(
+def _of_still_shots(
     footage: Footage, samples: Samples, blocks: BlockStatistics, border: Border, find_lines: FindLines
-) -> Iterator[tuple[np.ndarray, Candidate]]:
-    """Candidates and the blocks that they were found in, the surest first."""
-    written: list[tuple[np.ndarray, Candidate]] = []
+) -> tuple[list[InBlocks], list[InBlocks]]:
+    """The candidates behind which something passes, and those that can be read."""
+    passed: list[InBlocks] = []
+    written: list[InBlocks] = []
     for first, last in pairwise((*sorted(samples.cuts | {0}), len(samples.frames))):
         shot = np.array([first <= start < last for start, _ in samples.blocks])
         if shot.sum() < MIN_BLOCKS:
@@ -154,16 +177,12 @@ def _candidates(
         if not still and not read:
             continue
         passing = what_passes(grey, border)
-        for candidate in passing_candidates(passing) if still else ():
-            yield shot, candidate
+        passed += [(shot, one) for one in passing_candidates(passing)] if still else []
         written += [(shot, seen) for one in read if (seen := without_hidden(passing, one))]
-    yield from _constant_candidates(blocks, border)
-    yield from written
+    return passed, written
 
 
-def _constant_candidates(
-    blocks: BlockStatistics, border: Border, scene: Gradients | None = None
-) -> Iterator[tuple[np.ndarray, Candidate]]:
+def _constant_candidates(blocks: BlockStatistics, border: Border, scene: Gradients | None = None) -> Iterator[InBlocks]:
     """Marks that stay while the picture moves or trembles, in the whole clip or in parts of it.
 
     scene  gradients that tell whether the picture moves, if those of the blocks do not: of colours, whose noise is soft

@@ -20,6 +20,7 @@ from vidinpaint.numerics.channels import channel_max, pixels_where
 from vidinpaint.numerics.morphology import bounding_box, dilate, without_pinholes
 
 LEAST_SHARE = 0.25  # of a mask that panels cover
+INSIDE = 0.75  # of a panel that the mask covers: under a mask of letters, a rectangle is a thing of the scene
 IMPOSSIBLE = 0.08  # by which a pixel is darker, or brighter, than any picture behind the panel would make it
 SOLID, SEEN = 0.5, 0.05  # opacity of letters, or what they change, at least: what is fainter is mostly of the scene
 HALO = 1  # pixels around letters; with 2, the gaps between them close, and over a decibel is lost
@@ -48,7 +49,8 @@ def panel_templates(frames: np.ndarray, mask: np.ndarray, reach: Box) -> PanelTe
     reach   the box in which panels are looked for
     """
     mean = frames.mean(0)
-    panels = [one.mask(*mask.shape) for one in find_panels(mean, reach)]
+    outlined = (one.mask(*mask.shape) for one in find_panels(mean, reach))
+    panels = [panel for panel in outlined if mask[panel].mean() > INSIDE]
     covered = np.any([*panels, np.zeros_like(mask)], axis=0)
     if (covered & mask).sum() < LEAST_SHARE * mask.sum():
         return None

@@ -6,13 +6,16 @@ Visible Watermarks" (CVPR 2017), section 3.
 """
 
 from dataclasses import replace
+from functools import reduce
 
 import cv2
 import numpy as np
 
+from vidinpaint.core.window import Box
+from vidinpaint.marks.lattice import shifts_of
 from vidinpaint.marks.placed import PlacedMark
 from vidinpaint.marks.template import VISIBLE, Means, Template
-from vidinpaint.marks.tiles import COPIES, pooled, shifts_of, tiled
+from vidinpaint.marks.tiles import mean_of_copies, pooled
 from vidinpaint.marks.unblending import unblend
 from vidinpaint.numerics.morphology import dilate
 
@@ -30,15 +33,15 @@ def shared_templates(marks: list[PlacedMark], height: int, width: int) -> dict[i
     height, width  pixels of a frame
     """
     told = [mark for mark in marks if mark.confidence and mark.template.means and not mark.on_panel]
-    if len(told) < COPIES or not len(shifts := _shifts(told, height, width)):
+    if not _are_spread(told, height, width) or not len(shifts := _shifts(told, height, width)):
         return {}
     given = np.zeros((height, width), np.float32)
     for mark in marks:
         given[mark.box.slices][mark.given] = 1
-    repeated = dilate(tiled(given, shifts), 1)
+    repeated = dilate(mean_of_copies(given, shifts) > 0.5, 1)
     copies = {k: mark for k, mark in enumerate(marks) if repeated[mark.box.slices][mark.given].mean() > ALIKE}
     told = [mark for mark in copies.values() if mark in told]
-    if len(told) < COPIES:
+    if not told:
         return {}
     layers = _weighted_layers(told, height, width)
     strength = np.median([mark.strength for mark in told], axis=0)
@@ -47,6 +50,11 @@ def shared_templates(marks: list[PlacedMark], height: int, width: int) -> dict[i
         k: replace(_with_template(mark, pooled(layers, shifts, mark.box)), strength=strength, confidence=confidence)
         for k, mark in copies.items()
     }
+
+
+def _are_spread(marks: list[PlacedMark], height: int, width: int) -> bool:
+    around = reduce(Box.union, (mark.box for mark in marks)) if marks else None
+    return around is not None and 2 * around.width > width and 2 * around.height > height
 
 
 def _shifts(marks: list[PlacedMark], height: int, width: int) -> np.ndarray:

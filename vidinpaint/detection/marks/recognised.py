@@ -19,8 +19,9 @@ from vidinpaint.detection.marks.statistics import Gradients, compressed, gradien
 from vidinpaint.detection.marks.view import CERTAIN, GAP, View, view_in
 from vidinpaint.detection.text.overlay import is_placed as is_subtitle
 from vidinpaint.detection.text.probability_map import FindLines
+from vidinpaint.marks.lattice import shifts_of
 from vidinpaint.marks.statistics import LUMA
-from vidinpaint.marks.tiles import shifts_of, tiled
+from vidinpaint.marks.tiles import tiled
 from vidinpaint.numerics.morphology import bounding_box, dilate, groups_of
 
 MOVES, NOISE = 3.0, 0.005  # times that a picture varies more in time than its mean has detail, and the least detail
@@ -55,7 +56,7 @@ def recognised_marks(
 def tiled_marks(footage: Footage, samples: Samples, view: View) -> list[Detection]:
     """The copies of a mark that is repeated all over the frame; view: of whole frames, and of the whole clip."""
     shifts = shifts_of((view.matte.changed > CERTAIN) & (view.matte.alpha < MOST_OPAQUE))
-    if not len(shifts) or not (pixels := tiled(view.matte.changed, shifts)).any():
+    if not len(shifts) or not (pixels := tiled(view.frames, view.matte.changed, shifts)).any():
         return []
     copies = [trimmed(view.box, dilate(view.enlarged(one), HALO)) for one in groups_of(pixels, GAP)]
     times = _times(footage, samples, view, pixels)

@@ -21,6 +21,7 @@ class View:
 
     box        in pixels of the clip
     factor     by which the others are smaller, h x w pixels
+    frames     uint8 (T, h, w, 3) RGB
     matte      the network's result
     mean       float32 (h, w, 3): of the frames, RGB in [0, 1]
     deviation  float32 (h, w): the standard deviation of their luma
@@ -28,6 +29,7 @@ class View:
 
     box: Box
     factor: int
+    frames: np.ndarray
     matte: Matte
     mean: np.ndarray
     deviation: np.ndarray
@@ -49,4 +51,4 @@ def view_of(footage: Footage, start: int, stop: int, box: Box) -> View:
 def view_in(frames: np.ndarray, box: Box, factor: int) -> View:
     """Of frames uint8 (T, h, w, 3) RGB, which show a box `factor` times smaller."""
     seen = statistics(frames / np.float32(255))
-    return View(box, factor, find_matte(seen, np.ones(seen.shape[:2], bool)), seen[..., :3], seen[..., 3])
+    return View(box, factor, frames, find_matte(seen, np.ones(seen.shape[:2], bool)), seen[..., :3], seen[..., 3])

@@ -20,10 +20,11 @@ REACH = 2  # pixels by which copies may lie beside the lattice
 def shifts_of(pixels: np.ndarray) -> np.ndarray:
     """float64 (N, 2): x and y of all shifts that lay copies on one another, with (0, 0); none if it is not repeated.
 
-    pixels  bool (h, w): those that surely belong to a mark; copies may be missing, and other things be there
+    pixels  bool (h, w), those that surely belong to a mark, or float32 (h, w), -1 to 1, its dark and bright ones.
+            Copies may be missing, and other things be there
     """
     none, size = np.zeros((0, 2)), np.array(pixels.shape[::-1])
-    if pixels.sum() < LEAST_PIXELS:
+    if np.abs(pixels.astype(np.float32)).sum() < LEAST_PIXELS:
         return none
     product, energy = _autocorrelation(pixels)
     nearby = cv2.dilate(product, np.ones((2 * REACH + 1,) * 2, np.uint8))

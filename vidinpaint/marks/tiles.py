@@ -26,7 +26,8 @@ def pooled(values: np.ndarray, shifts: np.ndarray, box: Box) -> np.ndarray:
     """float32 (box.height, box.width, C): the sum of values float32 (h, w, C) over all copies of each pixel."""
     total = np.zeros((box.height, box.width, values.shape[2]), np.float32)
     for shift in shifts:
-        total += cv2.warpAffine(values, np.column_stack([np.eye(2), shift - (box.x, box.y)]), (box.width, box.height))
+        move = np.column_stack([np.eye(2), shift - (box.x, box.y)])
+        total += cv2.warpAffine(values, move, (box.width, box.height))
     return total
 
 

@@ -79,7 +79,9 @@ def _weighted_layers(marks: list[PlacedMark], height: int, width: int) -> np.nda
         assert mark.template.means
         alpha, (marked, clean, _) = mark.template.alpha, mark.template.means
         effect = marked - clean
-        terms = np.dstack([np.ones_like(alpha), alpha, (clean * clean).mean(2), (clean * effect).mean(2), clean, effect])
+        terms = np.dstack(
+            [np.ones_like(alpha), alpha, (clean * clean).mean(2), (clean * effect).mean(2), clean, effect]
+        )
         weight = mark.confidence**SHARPLY * np.where(mark.support, 1, OVERLOOKED) * mark.given
         layers[mark.box.slices] += weight[..., None] * terms
     return layers

@@ -1,6 +1,7 @@
 """Unblend, CropUnknown, CropUnblended, FuseUnblended: half-transparent marks undone, and only the rest inpainted."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from itertools import pairwise, product
 from typing import ClassVar
 
 import numpy as np
@@ -11,6 +12,7 @@ from vidinpaint.core.graph import Phase
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box, Window
 from vidinpaint.flow.dis import Dis
+from vidinpaint.marks.estimated_mark import MARGIN
 from vidinpaint.marks.fusion import fuse
 from vidinpaint.marks.placed import Marks, PlacedMark
 from vidinpaint.marks.restoration import restore
@@ -21,6 +23,7 @@ from vidinpaint.video.pixels.colour import rgb_from_planes
 
 TRUSTED = 0.6  # confidence up to which a template may leave traces, so that its mark counts as opaque
 FAINT = 0.62  # opacity up to which un-blending tells more than other frames do
+WHOLE, BLOCK = 200_000, 360  # pixels of a mark's box, and of the side of the blocks of a larger one; they bound memory
 
 
 @dataclass(frozen=True, eq=False)
@@ -51,27 +54,43 @@ class Unblend:
         told = [mark for mark in marks.in_frames(clip.first, clip.first + len(clip)) if mark.confidence]
         shown = [mark for mark in told if mark.box.overlaps(crop)]
         for mark in shown:
-            _unblend_one(pixels, deviation, mark, crop, clip)
+            for block in _blocks(mark.box, crop):
+                _unblend_one(pixels, deviation, mark, block, crop, clip)
         opacities = (mark.opacity if mark.confidence > TRUSTED else 1 for mark in shown if not mark.still)
         return Unblended(pixels, deviation, max(opacities, default=0))
 
 
-def _unblend_one(pixels: np.ndarray, deviation: np.ndarray, mark: PlacedMark, crop: Box, clip: Clip) -> None:
-    """Undo one mark where it lies in the crop, in place."""
-    common = mark.box.intersection(crop)
-    if common is None:
-        return
+def _blocks(box: Box, crop: Box) -> list[Box]:
+    """The parts of a mark's box that are restored one after the other, as far as they lie in the crop."""
+    counts = [1 if box.area <= WHOLE else -(-side // BLOCK) for side in (box.width, box.height)]
+    xs, ys = (np.linspace(0, side, n + 1).astype(int).tolist() for side, n in zip((box.width, box.height), counts))
+    blocks = (Box(box.x + x, box.y + y, r - x, b - y) for (y, b), (x, r) in product(pairwise(ys), pairwise(xs)))
+    return [common for block in blocks if (common := block.intersection(crop))]
+
+
+def _unblend_one(
+    pixels: np.ndarray, deviation: np.ndarray, mark: PlacedMark, block: Box, crop: Box, clip: Clip
+) -> None:
+    """Undo one mark in a block of the crop, in place."""
+    whole = mark.box.intersection(crop)
+    assert whole is not None
+    inner = block.within(whole).expanded(MARGIN, MARGIN, whole.width, whole.height)
+    common = replace(inner, x=whole.x + inner.x, y=whole.y + inner.y)
     start, stop = max(clip.first, mark.start), min(clip.first + len(clip), mark.stop)
     strength = mark.strength[start - mark.start : stop - mark.start]
     region = (slice(start - clip.first, stop - clip.first), *common.within(crop).slices)
     subsampled = bool(clip.format.chroma_x or clip.format.chroma_y)
     part = common.within(mark.box)
     template = mark.template.part(part)
-    found, uncertainty = unblend(pixels[region], template, strength, subsampled=subsampled)
     masked = np.isinf(deviation[region]) & mark.given[part.slices]  # beside it may be another part of the logo
+    own = np.zeros_like(masked)
+    own[:, *block.within(common).slices] = masked[:, *block.within(common).slices]
+    if not own.any():
+        return
+    found, uncertainty = unblend(pixels[region], template, strength, subsampled=subsampled)
     found, uncertainty = pixels_where(masked, found, pixels[region]), np.where(masked, uncertainty, deviation[region])
     opaque = template.alpha >= OPAQUE if mark.on_panel else opaque_part(template)  # restored, its letters would show
-    told = masked & ~(np.isinf(uncertainty) & opaque)
+    told = own & ~(np.isinf(uncertainty) & opaque)
     find_flow = None if mark.still else Dis(sparse=True).estimate
     found, uncertainty = restore(pixels[region], found, uncertainty, template, find_flow)
     pixels[region] = pixels_where(told, found, pixels[region])

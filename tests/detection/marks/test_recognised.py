@@ -18,7 +18,9 @@ MIDDLE = [(WIDTH // 2 + step, HEIGHT // 2) for step in (-24, 0, 24)]
 
 
 def recognised_marks(clip: Footage, *lines: Found) -> list[Detection]:
-    return recognised(clip, take_samples(clip), view_of(clip, 0, len(clip), Box(0, 0, WIDTH, HEIGHT)), [], lambda _: list(lines))
+    return recognised(
+        clip, take_samples(clip), view_of(clip, 0, len(clip), Box(0, 0, WIDTH, HEIGHT)), [], lambda _: list(lines)
+    )
 
 
 def rings(centres: list[tuple[int, int]]) -> np.ndarray:

@@ -13,6 +13,7 @@ TRIED = 10  # peaks of which two are taken to span the lattice
 SLANT = 0.25  # sine of the angle between these two, at least
 ALIKE = 0.25  # correlation over all shifts of a lattice, at least; marks had .35 and more
 OTHERS = 1.2  # copies that show a pixel, too, in the mean: marks had 1.36 and more, the best of 1,343 photos 1.02
+STRIPED = 0.6  # correlation at shifts of half to all of `NEAREST`, at most
 LEAST_PEAK = 0.02  # of the sum of products without a shift; less is chance
 REACH = 2  # pixels by which copies may lie beside the lattice
 
@@ -27,6 +28,8 @@ def shifts_of(pixels: np.ndarray) -> np.ndarray:
     if np.abs(pixels.astype(np.float32)).sum() < LEAST_PIXELS:
         return none
     product, energy = _autocorrelation(pixels)
+    if _is_striped(product):
+        return none
     nearby = cv2.dilate(product, np.ones((2 * REACH + 1,) * 2, np.uint8))
 
     def total(values: np.ndarray, shifts: np.ndarray) -> float:
@@ -53,6 +56,13 @@ def _autocorrelation(pixels: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
         for one in (own * own.conj(), squares * frame.conj())
     )
     return product.astype(np.float32), np.sqrt(np.maximum(overlap * overlap[::-1, ::-1], 0), dtype=np.float32)
+
+
+def _is_striped(product: np.ndarray) -> bool:
+    """Whether a short shift fits nearly as well as none: planks, blinds and fine meshes are regular, but no marks."""
+    ring = np.zeros(product.shape, np.uint8)
+    cv2.circle(ring, (product.shape[1] // 2, len(product) // 2), 3 * NEAREST // 4, 1, NEAREST // 2)
+    return bool(cv2.minMaxLoc(product, ring)[1] > STRIPED * product.max())
 
 
 def _peaks(product: np.ndarray) -> list[np.ndarray]:
@@ -88,4 +98,4 @@ def _vertex(product: np.ndarray, x: int, y: int) -> np.ndarray:
     """The shift x, y of a peak, between pixels: the vertex of the parabola through it and its neighbours."""
     before, after = (product[[y, y + step], [x + step, x]] for step in (-1, 1))
     offset = (after - before) / np.maximum(2 * (2 * product[y, x] - before - after), 1e-6)
-    return np.asarray((x, y) + offset.clip(-0.5, 0.5) - np.array(product.shape[::-1]) // 2)
+    return np.asarray(np.array([x, y]) + offset.clip(-0.5, 0.5) - np.array(product.shape[::-1]) // 2)

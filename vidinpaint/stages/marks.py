@@ -77,7 +77,7 @@ def _copies(placed: dict[RegionFrames, list[PlacedMark]], info: VideoInfo) -> di
     together = defaultdict(list)
     for frames in placed:
         together[frames.region.start, frames.region.stop].append(frames)
-    copies = {}
+    copies: dict[RegionFrames, list[PlacedMark]] = {}
     for group in together.values():
         marks = [_throughout(frames, placed[frames]) for frames in group]
         copies |= {group[k]: [mark] for k, mark in shared_templates(marks, info.height, info.width).items()}

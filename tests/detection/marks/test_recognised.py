@@ -58,12 +58,25 @@ def test_an_opaque_emblem_in_a_corner_is_a_mark_unless_the_frame_has_many() -> N
 
 @pytest.mark.parametrize(("opacity", "count"), [(0.5, 1), (1, 0)])
 def test_a_centred_line_tells_a_faint_word_from_what_is_beside_it(opacity: float, count: int) -> None:
-    clip = still_with(opacity * rings([*MIDDLE, (WIDTH // 2 + 48, HEIGHT // 2 + 20)]))
+    clip = still_with(
+        opacity * rings([*MIDDLE, (WIDTH // 2 + 44, HEIGHT // 2 + 14), (WIDTH // 2 + 64, HEIGHT // 2 + 24)])
+    )
     assert not recognised_marks(clip)
     found = recognised_marks(clip, Found(Box(WIDTH // 2 - 36, HEIGHT // 2 - 12, 72, 24), 0.99))
     assert len(found) == count
     if found:
         assert_covered(found, rings(MIDDLE))
+
+
+def test_two_words_that_are_only_together_in_the_middle_are_one_mark() -> None:
+    words = rings([(WIDTH // 2 + step, HEIGHT // 2 - step // 4) for step in (-58, -38, -18, 16, 36, 56)])
+    assert_covered(recognised_marks(still_with(0.5 * words)), words)
+
+
+@pytest.mark.parametrize(("left", "slope", "count"), [(18, 0, 1), (18, 2, 0), (40, 0, 0)])
+def test_an_opaque_word_counts_at_the_edge_if_it_is_level(left: int, slope: int, count: int) -> None:
+    word = rings([(left + 20 * k, HEIGHT // 3 + slope * k) for k in range(3)])
+    assert len(recognised_marks(still_with(word))) == count
 
 
 def test_over_a_picture_that_moves_an_emblem_is_found_anywhere() -> None:

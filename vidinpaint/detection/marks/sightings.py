@@ -21,6 +21,7 @@ CRISP_EMBLEM = 0.6  # the same of one that is not as long as a word: a piece of 
 CRISP_OPAQUE = 0.5  # the same of an emblem that may be opaque: in the corner of a photo, a lamp had .45
 CRISP_LEVEL = 0.35  # the same of an exactly level word that may be opaque
 CRISP_WORD = 0.15  # the same of one word among others
+EXACTLY = 0.997  # see `is_level`: a matte has no edges of the scene that would blur its angle
 FEW = 3  # opaque things that look like marks in a frame, at most: a recording of a screen has many
 OF_LINE = 0.03  # of the box of a centred line is certain, at least: of signs in photos up to .006, of marks from .07
 LONG = 1.7  # the width of a word over its height, at least; it may be tilted
@@ -75,7 +76,7 @@ def _signs(view: View, groups: list[_Group]) -> Iterator[np.ndarray]:
         return
     for one in crisp:
         if _is_long(one.box):
-            counts = (_is_cornered(one) or _is_aside(one)) and is_level(view.matte.alpha * one.pixels, one.box)
+            counts = (_is_cornered(one) or _is_aside(one)) and _is_level(view, one)
         else:
             counts = _is_cornered(one)
         if counts:
@@ -88,7 +89,7 @@ def _centred_words(view: View, groups: list[_Group]) -> Iterator[np.ndarray]:
     certain = view.matte.changed > CERTAIN
     for one in _groups(view, np.any(words, axis=0), round(SPACE * max(certain.shape))) if words else ():
         box = bounding_box(one.pixels & certain)
-        if box and one.crisp > CRISP and _is_centred(box, *certain.shape, 2 * OFF_CENTRE):
+        if box and one.crisp > CRISP and _is_centred(box, *certain.shape, most=2 * OFF_CENTRE):
             yield one.pixels
 
 
@@ -122,11 +123,16 @@ def _is_opaque(view: View, pixels: np.ndarray) -> bool:
     return bool(np.quantile(view.matte.alpha[pixels], 0.9) >= MOST_OPAQUE)
 
 
+def _is_level(view: View, group: _Group) -> bool:
+    rows = group.box.expanded(0, GAP, *group.pixels.shape[::-1])
+    return is_level(view.matte.alpha * group.pixels, rows, EXACTLY)
+
+
 def _is_long(box: Box) -> bool:
     return box.width > LONG * box.height
 
 
-def _is_centred(box: Box, height: int, width: int, most: float = OFF_CENTRE) -> bool:
+def _is_centred(box: Box, height: int, width: int, *, most: float = OFF_CENTRE) -> bool:
     off = max(abs((box.x + box.width / 2) / width - 0.5), abs((box.y + box.height / 2) / height - 0.5))
     return off < most and box.width > NARROWEST * width
 

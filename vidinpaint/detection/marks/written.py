@@ -134,7 +134,7 @@ def strokes_near(scene: np.ndarray, line: Box) -> np.ndarray:
     return np.asarray(np.minimum(found[best] / max(contrasts[best], 1), 1))
 
 
-def is_level(strokes: np.ndarray, line: Box) -> bool:
+def is_level(strokes: np.ndarray, line: Box, alike: float = ALIKE) -> bool:
     """Whether the letters of a line stand on a level row, and end at one: there the rows change most."""
     steps = np.diff(strokes[line.slices], axis=0)
     waves = np.fft.rfftfreq(len(steps))[:, None]
@@ -145,7 +145,7 @@ def is_level(strokes: np.ndarray, line: Box) -> bool:
     for slope in np.tan(np.radians(angles)):
         turned = (spectrum * np.exp(2j * np.pi * waves * slope * across)).sum(1)
         changes.append(np.ptp(np.fft.irfft(turned, len(steps))))
-    return bool(max(np.array(changes)[np.abs(angles) <= LEVEL]) > ALIKE * max(changes))
+    return bool(max(np.array(changes)[np.abs(angles) <= LEVEL]) > alike * max(changes))
 
 
 def plate_of(scene: np.ndarray, strokes: np.ndarray, line: Box) -> Box | None:

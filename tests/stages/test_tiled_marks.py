@@ -5,8 +5,11 @@ import numpy as np
 import pytest
 
 import vidinpaint
+from tests.detection.text.subtitles import footage
 from tests.marks.test_lattice import H, W, places, words
 from tests.scenes import psnr
+from vidinpaint.detection.detection import draw
+from vidinpaint.detection.marks.find import find_marks
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.stages import marks, unblend
 
@@ -44,6 +47,13 @@ def test_all_copies_are_found_and_nothing_else_changes() -> None:
     clean = removed("mark")
     assert quality(clean) > 32
     assert not (clean != MARKED)[:, ~dilate(LETTERS > 0, 6)].any()
+
+
+def test_copies_that_are_there_for_a_while_are_timed() -> None:
+    frames = np.concatenate([np.repeat(np.rint(255 * TRUTH[:1]).astype(np.uint8), 24, axis=0), MARKED])
+    found = find_marks(footage(frames), lambda _: [])
+    assert {mark.frames() for mark in found} == {(24, 36)}
+    assert draw(found, 30, 31, H, W)[0][LETTERS > 0.1].mean() > 0.98
 
 
 def test_a_copy_before_clutter_gains_from_the_others(monkeypatch: pytest.MonkeyPatch) -> None:

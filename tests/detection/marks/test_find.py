@@ -254,7 +254,7 @@ def test_a_rejected_candidate_does_not_hide_the_word_in_it(monkeypatch: pytest.M
     wall = Candidate(Box(4, 4, 200, 200), np.ones((200, 200), bool), 20.0, solid=True, frames=(0, FRAMES))
     monkeypatch.setattr(search, "_constant_candidates", lambda blocks, _: [(np.ones(len(blocks), bool), wall)])
     monkeypatch.setattr(search, "confirmed", lambda _, mark: mark if mark.box.width < 100 else None)
-    monkeypatch.setattr(search, "recognised_marks", lambda *_: [])
+    monkeypatch.setattr(search, "recognised_marks", lambda *_: ([], []))
     assert measured(find_marks(footage(frames), LINE), truth)[0] > 0.95
 
 

@@ -18,9 +18,9 @@ MIDDLE = [(WIDTH // 2 + step, HEIGHT // 2) for step in (-24, 0, 24)]
 
 
 def recognised_marks(clip: Footage, *lines: Found) -> list[Detection]:
-    return recognised(
-        clip, take_samples(clip), view_of(clip, 0, len(clip), Box(0, 0, WIDTH, HEIGHT)), [], lambda _: list(lines)
-    )
+    view = view_of(clip, 0, len(clip), Box(0, 0, WIDTH, HEIGHT))
+    single, copies = recognised(clip, take_samples(clip), view, [], lambda _: list(lines))
+    return single + copies
 
 
 def rings(centres: list[tuple[int, int]]) -> np.ndarray:
@@ -77,6 +77,12 @@ def test_two_words_that_are_only_together_in_the_middle_are_one_mark() -> None:
 def test_an_opaque_word_counts_at_the_edge_if_it_is_level(left: int, slope: int, count: int) -> None:
     word = rings([(left + 20 * k, HEIGHT // 3 + slope * k) for k in range(3)])
     assert len(recognised_marks(still_with(word))) == count
+
+
+def test_the_lines_of_a_slide_are_no_marks() -> None:
+    word = rings([(18 + 20 * k, HEIGHT // 3) for k in range(3)])
+    assert not recognised_marks(still_with(word), Found(Box(70, 60, 80, 14), 0.99))
+    assert not recognised_marks(footage(np.repeat((40 + 215 * word)[None], 16, axis=0)))
 
 
 def test_over_a_picture_that_moves_an_emblem_is_found_anywhere() -> None:

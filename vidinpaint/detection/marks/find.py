@@ -9,7 +9,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.core.window import Box
-from vidinpaint.detection.detection import Detection, covered_share, trimmed
+from vidinpaint.detection.detection import Detection, trimmed
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.marks.border import Border, film_edges, frame_border
 from vidinpaint.detection.marks.candidates import (
@@ -32,7 +32,7 @@ from vidinpaint.detection.marks.lingering import lingering
 from vidinpaint.detection.marks.outline import HALO, outline
 from vidinpaint.detection.marks.passing import passing_candidates, what_passes, without_hidden
 from vidinpaint.detection.marks.presence import ALIKE, Pattern, exact_frames, present_samples, shares_of
-from vidinpaint.detection.marks.recognised import recognised_marks, tiled_marks
+from vidinpaint.detection.marks.recognised import is_held, recognised_marks, tiled_marks
 from vidinpaint.detection.marks.repeats import completed, elsewhere
 from vidinpaint.detection.marks.sampling import Samples, take_samples
 from vidinpaint.detection.marks.statistics import OUTLINING, BlockStatistics, Gradients
@@ -66,11 +66,12 @@ def find_marks(footage: Footage, find_lines: FindLines) -> list[Detection]:
     samples = take_samples(footage)
     view = view_of(footage, 0, len(footage), Box(0, 0, footage.width, footage.height))
     copies = tiled_marks(footage, samples, view)
-    found = [mark for mark in _steady_marks(footage, samples, find_lines) if not _is_part(mark, copies)]
+    found = [mark for mark in _steady_marks(footage, samples, find_lines) if not is_held(mark, copies)]
     found += [rest for mark in found for rest in lingering(footage, mark)]
     found += copies
-    found += _confirmed(footage, recognised_marks(footage, samples, view, found, find_lines))
-    return sorted(found, key=lambda one: (one.start, one.box))
+    single, copies = recognised_marks(footage, samples, view, found, find_lines)
+    found = [mark for mark in found + _confirmed(footage, single) if not is_held(mark, copies)]
+    return sorted(found + copies, key=lambda one: (one.start, one.box))
 
 
 def _confirmed(footage: Footage, marks: list[Detection]) -> list[Detection]:
@@ -89,12 +90,6 @@ def _holds(mark: Detection, other: Detection) -> bool:
         return False
     both = mark.mask[common.within(mark.box).slices] & other.mask[common.within(other.box).slices]
     return bool(both.sum() > other.mask.sum() / 2)
-
-
-def _is_part(mark: Detection, copies: list[Detection]) -> bool:
-    """Whether the copies of a repeated mark cover most of another one."""
-    then = [one for one in copies if one.start <= mark.middle < one.stop]
-    return covered_share(mark.box, mark.mask, then) > 0.5
 
 
 def _steady_marks(footage: Footage, samples: Samples, find_lines: FindLines) -> list[Detection]:

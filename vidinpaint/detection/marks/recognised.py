@@ -35,32 +35,42 @@ FADE = 3  # samples after which enough of a mark is seen that fades in
 
 def recognised_marks(
     footage: Footage, samples: Samples, view: View, known: Sequence[Detection], find_lines: FindLines
-) -> list[Detection]:
-    """The marks beside those that are known. Parts of the clip are looked at where no mark is seen all the time.
+) -> tuple[list[Detection], list[Detection]]:
+    """Single marks beside those that are known, and the copies of those that are repeated for a part of the clip.
+
+    Such parts are looked at where no mark is seen all the time.
 
     view  of whole frames, and of the whole clip
     """
-    found = list(known)
+    found: list[Detection] = list(known)
+    copies: list[Detection] = []
     for seen in sightings(view, find_lines):
         found += _timed(footage, samples, view, seen, found, whole=True)
     count = min(RUNS, len(samples.frames) // RUN)
     for run in np.array_split(np.arange(len(samples.frames)), count) if count > 1 else ():
         first, last = samples.frames[run[[1, -2]]]
-        if not any(mark.start <= first and last < mark.stop for mark in found):
+        if not any(mark.start <= first and last < mark.stop for mark in found + copies):
             part = view_in(np.repeat(samples.grey[run, ..., None], 3, 3), view.box, samples.factor)
+            copies += [one for one in tiled_marks(footage, samples, part) if not is_held(one, copies)]
             for seen in transparent_sightings(part):
-                found += _timed(footage, samples, part, seen, found, whole=False)
-    return found[len(known) :]
+                found += _timed(footage, samples, part, seen, found + copies, whole=False)
+    return found[len(known) :], copies
 
 
 def tiled_marks(footage: Footage, samples: Samples, view: View) -> list[Detection]:
-    """The copies of a mark that is repeated all over the frame; view: of whole frames, and of the whole clip."""
+    """The copies of a mark that is repeated all over the frame; view: of whole frames."""
     shifts = shifts_of((view.matte.changed > CERTAIN) & (view.matte.alpha < MOST_OPAQUE))
     if not len(shifts) or not (pixels := tiled(view.frames, view.matte.changed, shifts)).any():
         return []
     copies = [trimmed(view.box, dilate(view.enlarged(one), HALO)) for one in groups_of(pixels, GAP)]
     times = _times(footage, samples, view, pixels)
     return [Detection("mark", *frames, *copy, 1.0) for _, frames in times for copy in copies]
+
+
+def is_held(mark: Detection, copies: list[Detection]) -> bool:
+    """Whether the copies of a repeated mark cover most of another one."""
+    then = [one for one in copies if one.start <= mark.middle < one.stop]
+    return covered_share(mark.box, mark.mask, then) > 0.5
 
 
 def _timed(

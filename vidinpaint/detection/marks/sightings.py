@@ -4,7 +4,8 @@ Window frames, road markings and signs may look like marks, too. Limits were cho
 has such a thing at one of these places: in a corner, at the left or right edge, or in the middle.
 """
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from functools import cache
 from typing import NamedTuple
 
 import numpy as np
@@ -12,8 +13,8 @@ import numpy as np
 from vidinpaint.core.window import Box
 from vidinpaint.detection.marks.border import touches_edge
 from vidinpaint.detection.marks.view import CERTAIN, GAP, LIKELY, View
-from vidinpaint.detection.marks.written import is_in_corner, is_level
-from vidinpaint.detection.text.probability_map import FindLines
+from vidinpaint.detection.marks.written import SCORE, is_in_corner, is_level
+from vidinpaint.detection.text.probability_map import FindLines, Found
 from vidinpaint.numerics.morphology import bounding_box, groups_of, parts_at
 
 CRISP = 0.25  # of the likely pixels of a mark are certain, at least
@@ -31,6 +32,11 @@ TALLEST = 0.2  # of the frame's height, in a corner or at an edge
 ASIDE = 0.08  # of the frame's width, between a mark and the left or right edge
 OFF_CENTRE, NARROWEST = 0.03, 0.2  # of the frame's sides, in the middle
 SPACE = 0.03  # of the frame's longer side: half of the space between the words of a large mark
+PLAIN, ALIKE = 0.6, 3 / 255  # of a slide, that has one colour; and by how much it differs there
+HEADLINE = 0.75  # of the frame's height; below it, news have their headlines
+
+Lines = Callable[[], list[Found]]
+"""lines(): those of the text in a view."""
 
 
 class Sighting(NamedTuple):
@@ -52,7 +58,8 @@ class _Group(NamedTuple):
 def sightings(view: View, find_lines: FindLines) -> list[Sighting]:
     """All of them, those first that hold others."""
     groups = _groups(view, _likely(view), GAP)
-    placed = [*_centred_lines(view, find_lines), *_centred_words(view, groups), *_signs(view, groups)]
+    lines = cache(lambda: find_lines((255 * view.mean).round().astype(np.uint8)))
+    placed = [*_centred_lines(view, lines), *_centred_words(view, groups), *_signs(view, groups, lines)]
     return [Sighting(pixels, True) for pixels in placed] + _transparent(groups)
 
 
@@ -69,14 +76,15 @@ def _transparent(groups: list[_Group]) -> list[Sighting]:
     ]
 
 
-def _signs(view: View, groups: list[_Group]) -> Iterator[np.ndarray]:
-    """Emblems in a corner, and level words there or at an edge, which may be opaque."""
+def _signs(view: View, groups: list[_Group], lines: Lines) -> Iterator[np.ndarray]:
+    """Emblems in a corner, and level words there or at an edge, which may be opaque; not the text of a slide."""
     crisp = [one for one in groups if one.crisp > (CRISP_LEVEL if _is_long(one.box) else CRISP_OPAQUE)]
     if sum(one.is_opaque for one in crisp) > FEW:
         return
     for one in crisp:
         if _is_long(one.box):
-            counts = (_is_cornered(one) or _is_aside(one)) and _is_level(view, one)
+            is_placed = _is_cornered(one) or (_is_aside(one) and not _is_plain(view))
+            counts = is_placed and _is_level(view, one) and _is_alone(one, lines())
         else:
             counts = _is_cornered(one)
         if counts:
@@ -93,13 +101,13 @@ def _centred_words(view: View, groups: list[_Group]) -> Iterator[np.ndarray]:
             yield one.pixels
 
 
-def _centred_lines(view: View, find_lines: FindLines) -> Iterator[np.ndarray]:
+def _centred_lines(view: View, lines: Lines) -> Iterator[np.ndarray]:
     """Where clutter hides some letters from the network, or adds to them, the box of their line tells more."""
     changed = view.matte.changed
     certain = changed > CERTAIN
     if not certain[len(certain) // 3 : -len(certain) // 3].any():
         return
-    for line in find_lines((255 * view.mean).round().astype(np.uint8)):
+    for line in lines():
         if _is_centred(line.box, *changed.shape) and certain[line.box.slices].mean() > OF_LINE:
             pixels = np.zeros(changed.shape, bool)
             pixels[line.box.slices] = changed[line.box.slices] > LIKELY
@@ -126,6 +134,20 @@ def _is_opaque(view: View, pixels: np.ndarray) -> bool:
 def _is_level(view: View, group: _Group) -> bool:
     rows = group.box.expanded(0, GAP, *group.pixels.shape[::-1])
     return is_level(view.matte.alpha * group.pixels, rows, EXACTLY)
+
+
+def _is_plain(view: View) -> bool:
+    grey = view.mean.mean(2)
+    return bool((np.abs(grey - np.median(grey)) < ALIKE).mean() > PLAIN)
+
+
+def _is_alone(group: _Group, lines: list[Found]) -> bool:
+    """Whether the frame has no other word, apart from other marks and from a headline."""
+    height, width = group.pixels.shape
+    words = (line.box for line in lines if line.score > SCORE and _is_long(line.box))
+    return all(
+        box.overlaps(group.box) or box.y > HEADLINE * height or is_in_corner(box, height, width) for box in words
+    )
 
 
 def _is_long(box: Box) -> bool:

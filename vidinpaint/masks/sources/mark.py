@@ -21,7 +21,7 @@ DETAIL = 960  # pixels of the longer side of the picture in which letters are lo
 class Mark(DetectingSource, Learned):
     """Logos and watermarks that stay at their place while the picture moves, or that come, go and jump as a whole.
 
-    Where nothing moves, those that jump, those with letters in a corner, and faint ones in a corner or in the middle.
+    Where nothing moves: those that jump, lie in a corner or at a side, and faint ones in the middle or all over it.
     """
 
     area: str = setting("", "Only marks in it: corners, upper ... or a box x,y,w,h; several joined by '+'.")

@@ -62,10 +62,10 @@ def test_a_copy_before_clutter_gains_from_the_others(monkeypatch: pytest.MonkeyP
     assert quality(shared, CLUTTER) > quality(removed(dilate(LETTERS > 0, 3)), CLUTTER) + 4
 
 
-def test_a_large_mark_is_restored_in_blocks_without_seams(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_large_mark_is_restored_in_pieces_without_seams(monkeypatch: pytest.MonkeyPatch) -> None:
     whole = removed(dilate(LETTERS > 0, 3))
     monkeypatch.setattr(unblend, "WHOLE", 0)
-    monkeypatch.setattr(unblend, "BLOCK", 64)
-    in_blocks = removed(dilate(LETTERS > 0, 3))
-    assert 0 < cv2.absdiff(in_blocks[0], whole[0]).max() < 12
-    assert quality(in_blocks) > quality(whole) - 0.5
+    monkeypatch.setattr(unblend, "PIECE", 64)
+    in_pieces = removed(dilate(LETTERS > 0, 3))
+    assert 0 < cv2.absdiff(in_pieces[0], whole[0]).max() < 12
+    assert quality(in_pieces) > quality(whole) - 0.5

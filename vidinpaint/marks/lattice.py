@@ -6,6 +6,8 @@ from itertools import combinations
 import cv2
 import numpy as np
 
+from vidinpaint.numerics.parabola import vertex
+
 NEAREST = 24  # pixels between two copies, at least
 BROAD = 4.0  # pixels; what is broader than strokes does not tell a shift
 LEAST_PIXELS = 900  # of all copies together
@@ -71,7 +73,7 @@ def _peaks(product: np.ndarray) -> list[np.ndarray]:
     is_peak = np.pad(((product == highest) & (product > 0))[1:-1, 1:-1], 1)
     places = np.flatnonzero(is_peak.ravel()[: product.size // 2])
     rows, columns = np.unravel_index(places[np.argsort(-product.ravel()[places], kind="stable")], product.shape)
-    return [_vertex(product, x, y) for x, y in zip(columns[:TRIED], rows[:TRIED])]
+    return [_shift_at(product, x, y) for x, y in zip(columns[:TRIED], rows[:TRIED])]
 
 
 def _spans(basis: np.ndarray) -> bool:
@@ -91,11 +93,10 @@ def _measured(product: np.ndarray, energy: np.ndarray, shift: np.ndarray) -> np.
     left, top = shift.round().astype(int) + middle - REACH
     _, most, _, (x, y) = cv2.minMaxLoc(product[top : top + 2 * REACH + 1, left : left + 2 * REACH + 1])
     is_clear = most > max(ALIKE * energy[top + y, left + x], LEAST_PEAK * energy[*middle[::-1]])
-    return _vertex(product, left + x, top + y) if is_clear else shift
+    return _shift_at(product, left + x, top + y) if is_clear else shift
 
 
-def _vertex(product: np.ndarray, x: int, y: int) -> np.ndarray:
-    """The shift x, y of a peak, between pixels: the vertex of the parabola through it and its neighbours."""
-    before, after = (product[[y, y + step], [x + step, x]] for step in (-1, 1))
-    offset = (after - before) / np.maximum(2 * (2 * product[y, x] - before - after), 1e-6)
-    return np.asarray(np.array([x, y]) + offset.clip(-0.5, 0.5) - np.array(product.shape[::-1]) // 2)
+def _shift_at(product: np.ndarray, x: int, y: int) -> np.ndarray:
+    """The shift x, y of a peak, between pixels."""
+    place = x + vertex(*product[y, x - 1 : x + 2]), y + vertex(*product[y - 1 : y + 2, x])
+    return np.asarray(np.array(place) - np.array(product.shape[::-1]) // 2)

@@ -1,6 +1,6 @@
 """Unblend, CropUnknown, CropUnblended, FuseUnblended: half-transparent marks undone, and only the rest inpainted."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from itertools import pairwise, product
 from typing import ClassVar
 
@@ -23,7 +23,7 @@ from vidinpaint.video.pixels.colour import rgb_from_planes
 
 TRUSTED = 0.6  # confidence up to which a template may leave traces, so that its mark counts as opaque
 FAINT = 0.62  # opacity up to which un-blending tells more than other frames do
-WHOLE, BLOCK = 200_000, 360  # pixels of a mark's box, and of the side of the blocks of a larger one; they bound memory
+WHOLE, PIECE = 200_000, 360  # pixels of a mark's box, and of the side of the pieces of a larger one; they bound memory
 
 
 @dataclass(frozen=True, eq=False)
@@ -54,28 +54,27 @@ class Unblend:
         told = [mark for mark in marks.in_frames(clip.first, clip.first + len(clip)) if mark.confidence]
         shown = [mark for mark in told if mark.box.overlaps(crop)]
         for mark in shown:
-            for block in _blocks(mark.box, crop):
-                _unblend_one(pixels, deviation, mark, block, crop, clip)
+            for piece in _pieces(mark.box, crop):
+                _unblend_one(pixels, deviation, mark, piece, crop, clip)
         opacities = (mark.opacity if mark.confidence > TRUSTED else 1 for mark in shown if not mark.still)
         return Unblended(pixels, deviation, max(opacities, default=0))
 
 
-def _blocks(box: Box, crop: Box) -> list[Box]:
+def _pieces(box: Box, crop: Box) -> list[Box]:
     """The parts of a mark's box that are restored one after the other, as far as they lie in the crop."""
-    counts = [1 if box.area <= WHOLE else -(-side // BLOCK) for side in (box.width, box.height)]
+    counts = [1 if box.area <= WHOLE else -(-side // PIECE) for side in (box.width, box.height)]
     xs, ys = (np.linspace(0, side, n + 1).astype(int).tolist() for side, n in zip((box.width, box.height), counts))
-    blocks = (Box(box.x + x, box.y + y, r - x, b - y) for (y, b), (x, r) in product(pairwise(ys), pairwise(xs)))
-    return [common for block in blocks if (common := block.intersection(crop))]
+    pieces = (Box(box.x + x, box.y + y, r - x, b - y) for (y, b), (x, r) in product(pairwise(ys), pairwise(xs)))
+    return [common for piece in pieces if (common := piece.intersection(crop))]
 
 
 def _unblend_one(
-    pixels: np.ndarray, deviation: np.ndarray, mark: PlacedMark, block: Box, crop: Box, clip: Clip
+    pixels: np.ndarray, deviation: np.ndarray, mark: PlacedMark, piece: Box, crop: Box, clip: Clip
 ) -> None:
-    """Undo one mark in a block of the crop, in place."""
+    """Undo one mark in a piece of the crop, in place."""
     whole = mark.box.intersection(crop)
     assert whole is not None
-    inner = block.within(whole).expanded(MARGIN, MARGIN, whole.width, whole.height)
-    common = replace(inner, x=whole.x + inner.x, y=whole.y + inner.y)
+    common = piece.within(whole).expanded(MARGIN, MARGIN, whole.width, whole.height).moved(whole.x, whole.y)
     start, stop = max(clip.first, mark.start), min(clip.first + len(clip), mark.stop)
     strength = mark.strength[start - mark.start : stop - mark.start]
     region = (slice(start - clip.first, stop - clip.first), *common.within(crop).slices)
@@ -84,7 +83,7 @@ def _unblend_one(
     template = mark.template.part(part)
     masked = np.isinf(deviation[region]) & mark.given[part.slices]  # beside it may be another part of the logo
     own = np.zeros_like(masked)
-    own[:, *block.within(common).slices] = masked[:, *block.within(common).slices]
+    own[:, *piece.within(common).slices] = masked[:, *piece.within(common).slices]
     if not own.any():
         return
     found, uncertainty = unblend(pixels[region], template, strength, subsampled=subsampled)

@@ -69,9 +69,9 @@ def find_marks(footage: Footage, find_lines: FindLines) -> list[Detection]:
     found = [mark for mark in _steady_marks(footage, samples, find_lines) if not is_held(mark, copies)]
     found += [rest for mark in found for rest in lingering(footage, mark)]
     found += copies
-    single, copies = recognised_marks(footage, samples, view, found, find_lines)
-    found = [mark for mark in found + _confirmed(footage, single) if not is_held(mark, copies)]
-    return sorted(found + copies, key=lambda one: (one.start, one.box))
+    single, brief_copies = recognised_marks(footage, samples, view, found, find_lines)
+    found = [mark for mark in found + _confirmed(footage, single) if not is_held(mark, brief_copies)]
+    return sorted(found + brief_copies, key=lambda one: (one.start, one.box))
 
 
 def _confirmed(footage: Footage, marks: list[Detection]) -> list[Detection]:
@@ -85,11 +85,7 @@ def _confirmed(footage: Footage, marks: list[Detection]) -> list[Detection]:
 
 def _holds(mark: Detection, other: Detection) -> bool:
     """Whether a mark covers most of another one, whenever that is seen."""
-    common = mark.box.intersection(other.box)
-    if common is None or other.start < mark.start or other.stop > mark.stop:
-        return False
-    both = mark.mask[common.within(mark.box).slices] & other.mask[common.within(other.box).slices]
-    return bool(both.sum() > other.mask.sum() / 2)
+    return mark.start <= other.start and other.stop <= mark.stop and is_held(other, [mark])
 
 
 def _steady_marks(footage: Footage, samples: Samples, find_lines: FindLines) -> list[Detection]:

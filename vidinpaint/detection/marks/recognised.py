@@ -12,9 +12,9 @@ import numpy as np
 
 from vidinpaint.detection.detection import Detection, covered_share, trimmed
 from vidinpaint.detection.footage import Footage
+from vidinpaint.detection.marks.placement import MOST_OPAQUE, Sighting, sightings, transparent_sightings
 from vidinpaint.detection.marks.presence import Pattern, exact_frames, present_samples, shares_of
 from vidinpaint.detection.marks.sampling import Samples
-from vidinpaint.detection.marks.sightings import MOST_OPAQUE, Sighting, sightings, transparent_sightings
 from vidinpaint.detection.marks.statistics import Gradients, compressed, gradient
 from vidinpaint.detection.marks.view import CERTAIN, GAP, View, view_in
 from vidinpaint.detection.text.overlay import is_placed as is_subtitle
@@ -67,9 +67,9 @@ def tiled_marks(footage: Footage, samples: Samples, view: View) -> list[Detectio
     return [Detection("mark", *frames, *copy, 1.0) for _, frames in times for copy in copies]
 
 
-def is_held(mark: Detection, copies: list[Detection]) -> bool:
-    """Whether the copies of a repeated mark cover most of another one."""
-    then = [one for one in copies if one.start <= mark.middle < one.stop]
+def is_held(mark: Detection, others: list[Detection]) -> bool:
+    """Whether other marks cover most of a mark, in the middle of its time."""
+    then = [one for one in others if one.start <= mark.middle < one.stop]
     return covered_share(mark.box, mark.mask, then) > 0.5
 
 

@@ -6,6 +6,7 @@ import numpy as np
 from vidinpaint.core.window import Box
 from vidinpaint.numerics.channels import channel_max, channel_mean
 from vidinpaint.numerics.morphology import centre_of_mass
+from vidinpaint.numerics.parabola import vertex
 from vidinpaint.numerics.resampling import shifted
 
 SMOOTH = 0.8  # pixels by which frames are blurred, so that a motion need not be exact
@@ -52,14 +53,9 @@ class Scene:
         searched = self.view(t + lag, corner + guess - reach, (width + 2 * reach, height + 2 * reach))
         template, weights = channel_mean(self.view(t, corner, (width, height))), part.astype(np.float32)
         costs = cv2.matchTemplate(channel_mean(searched), template, cv2.TM_SQDIFF, mask=weights)
-        (x, y), around = cv2.minMaxLoc(costs)[2], np.pad(costs, 1, "edge")
-        place = x + _vertex(*around[y + 1, x : x + 3]), y + _vertex(*around[y : y + 3, x + 1])
+        (x, y), around = cv2.minMaxLoc(costs)[2], np.pad(-costs, 1, "edge")
+        place = x + vertex(*around[y + 1, x : x + 3]), y + vertex(*around[y : y + 3, x + 1])
         return np.asarray(guess - reach + place)
-
-
-def _vertex(before: float, least: float, after: float) -> float:
-    """Where a parabola through three costs is least, from -0.5 to 0.5."""
-    return float((before - after) / max(2 * (before - 2 * least + after), 1e-6))
 
 
 def corner_of(box: Box) -> np.ndarray:

@@ -18,6 +18,7 @@ from vidinpaint.marks.placed import Marks, PlacedMark
 from vidinpaint.marks.restoration import restore
 from vidinpaint.marks.unblending import OPAQUE, opaque_part, unblend
 from vidinpaint.numerics.channels import pixels_where
+from vidinpaint.numerics.threads import in_threads
 from vidinpaint.propagation.exposure import Levels
 from vidinpaint.video.pixels.colour import rgb_from_planes
 
@@ -124,8 +125,9 @@ class CropUnblended:
         if not crop_mask.any():
             return unblended.pixels
         frames = rgb_from_planes(clip, crop, crop_mask)
-        known = (unblended.deviation > 0) & ~crop_mask
-        return pixels_where(known, unblended.pixels, frames)
+        for frame, pixels, deviation, unknown in zip(frames, unblended.pixels, unblended.deviation, crop_mask):
+            frame[:] = pixels_where((deviation > 0) & ~unknown, pixels, frame)
+        return frames
 
 
 @dataclass(frozen=True)
@@ -140,9 +142,15 @@ class FuseUnblended:
         self, unblended: Unblended, crop_mask: np.ndarray, exposure: Levels, steady: Canvas, window: Window
     ) -> Canvas:
         owned = window.owned
-        pixels, deviation = unblended.pixels[owned], unblended.deviation[owned]
+        pixels, deviation, inpainted = unblended.pixels[owned], unblended.deviation[owned], crop_mask[owned]
         exposure.cut(owned).level(pixels)
-        fused, weight = fuse(steady.pixels, pixels, deviation, crop_mask[owned])
-        known = (deviation > 0) & ~crop_mask[owned]
-        source = steady.source_with(Source.UNBLENDED, known | (weight > 0.5))
-        return Canvas(pixels_where(known, pixels, fused), source)
+        source = steady.source.copy()
+
+        def fuse_frame(t: int) -> None:  # in place: the crop of a tiled mark is the whole frame
+            fused, weight = fuse(steady.pixels[t], pixels[t], deviation[t], inpainted[t])
+            known = (deviation[t] > 0) & ~inpainted[t]
+            pixels[t] = pixels_where(known, pixels[t], fused)
+            source[t][known | (weight > 0.5)] = Source.UNBLENDED
+
+        in_threads(fuse_frame, range(len(pixels)))
+        return Canvas(pixels, source)

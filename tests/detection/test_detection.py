@@ -31,10 +31,10 @@ def test_what_moves_out_of_the_frame_is_cut_off() -> None:
 
 
 def test_json_keeps_everything() -> None:
-    moving = Detection("text", 4, 6, Box(3, 5, 3, 3), CROSS, 0.875, "Grüße, 你好", ((3, 5), (2, 5)), again=True)
+    moving = Detection("text", 4, 6, Box(3, 5, 3, 3), CROSS, 0.875, "Grüße, 你好", ((3, 5), (2, 5)), (), True, True)
     read = from_json(json.loads(json.dumps(to_json(moving))))
     np.testing.assert_array_equal(read.mask, CROSS)
-    for name in ("kind", "start", "stop", "box", "confidence", "text", "path", "again"):
+    for name in ("kind", "start", "stop", "box", "confidence", "text", "path", "again", "repeated"):
         assert getattr(read, name) == getattr(moving, name)
 
 

@@ -32,6 +32,7 @@ class Detection:
     shapes       for what also changes its shape: the mask in each frame start:stop, as `packed` returns it; box and
                  mask are then those of the first one. Default: empty, its shape stays the same
     again        whether an object was lost before. Default: False
+    repeated     whether it is one of the copies of a mark that are all over the frame. Default: False
     """
 
     kind: Kind
@@ -44,6 +45,7 @@ class Detection:
     path: tuple[tuple[int, int], ...] = ()
     shapes: tuple[bytes, ...] = ()
     again: bool = False
+    repeated: bool = False
 
     def __post_init__(self) -> None:
         if not 0 <= self.start < self.stop:

@@ -21,6 +21,7 @@ def to_json(detection: Detection) -> dict[str, Any]:
         "mask": _text(packed(detection.mask)),
         "shapes": [_text(shape) for shape in detection.shapes],
         "again": detection.again,
+        "repeated": detection.repeated,
     }
 
 
@@ -37,6 +38,7 @@ def from_json(values: dict[str, Any]) -> Detection:
         tuple((x, y) for x, y in values["path"]),
         tuple(base64.b64decode(shape) for shape in values["shapes"]),
         values["again"],
+        values["repeated"],
     )
 
 

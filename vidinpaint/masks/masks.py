@@ -241,7 +241,7 @@ def open_masks(
     )  # fmt: skip
     found = detections.of_mask if detections else [None] * len(specs)
     layers = [
-        open_layer(spec, replace(clip, detections=of_mask)).turned(turn.inverse())
+        open_layer(spec, replace(clip, detections=of_mask, any_found=any(found))).turned(turn.inverse())
         for spec, of_mask in zip(specs, found)
     ]
     if not any(layer.first < layer.stop for layer in layers):

@@ -2,14 +2,13 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
-from functools import partial
 from itertools import chain, pairwise
 
 import cv2
 import numpy as np
 
 from vidinpaint.core.window import Box
-from vidinpaint.detection.detection import Detection, trimmed
+from vidinpaint.detection.detection import Detection, covered_share, trimmed
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.marks.border import Border, film_edges, frame_border
 from vidinpaint.detection.marks.candidates import (
@@ -49,6 +48,7 @@ SHORT_SIGNIFICANCE = 9.0  # standard errors, in a part of the clip, where what m
 SHORT_STILL_SIGNIFICANCE = 14.0  # standard errors, the same where part of the frame stands still
 WHOLE = 0.9  # of the clip; a mark that is seen for less may be elsewhere in the rest of the time
 MAX_REPEATED = 3  # marks that are looked for elsewhere
+OF_COPIES = 0.9  # of a candidate's edges, in the masks of a repeated mark
 CERTAIN = 20.0  # standard errors, of full confidence; what was found wrongly while tuning had mostly under 11
 MARGIN = 12  # pixels of the clip around the edges that were found, for faint ones and for the halo
 DETAIL = 40  # frames from which the mask is made at full size
@@ -66,7 +66,7 @@ def find_marks(footage: Footage, find_lines: FindLines) -> list[Detection]:
     samples = take_samples(footage)
     view = view_of(footage, 0, len(footage), Box(0, 0, footage.width, footage.height))
     copies = tiled_marks(footage, samples, view)
-    found = [mark for mark in _steady_marks(footage, samples, find_lines) if not is_held(mark, copies)]
+    found = [mark for mark in _steady_marks(footage, samples, find_lines, copies) if not is_held(mark, copies)]
     found += [rest for mark in found for rest in lingering(footage, mark)]
     found += copies
     single, brief_copies = recognised_marks(footage, samples, view, found, find_lines)
@@ -88,21 +88,27 @@ def _holds(mark: Detection, other: Detection) -> bool:
     return mark.start <= other.start and other.stop <= mark.stop and is_held(other, [mark])
 
 
-def _steady_marks(footage: Footage, samples: Samples, find_lines: FindLines) -> list[Detection]:
-    """The marks that stay while the picture changes, or that can be read."""
+def _steady_marks(
+    footage: Footage, samples: Samples, find_lines: FindLines, copies: list[Detection]
+) -> list[Detection]:
+    """The marks that stay while the picture changes, or that can be read; beside the copies of a repeated one."""
     if len(footage) < MIN_FRAMES:
         return []
     blocks = BlockStatistics(samples)
     border = frame_border(samples.grey)
     passed, written = _of_still_shots(footage, samples, blocks, border, find_lines)
-    search = partial(_found, footage, samples, blocks, border, find_lines)
-    found = _confirmed(footage, search(chain(passed, _constant_candidates(blocks, border))))
+
+    def search(candidates: Iterator[InBlocks]) -> list[Detection]:
+        new = (pair for pair in candidates if not _is_copy(footage, samples, pair[1], copies))
+        return _confirmed(footage, _found(footage, samples, blocks, border, find_lines, new))
+
+    found = search(chain(passed, _constant_candidates(blocks, border)))
     # Only what is confirmed takes the place of a line: else a still wall around it would, which is then rejected.
-    found += _confirmed(footage, search(pair for pair in written if not _is_among(pair[1], found, samples.factor)))
-    if found or any(stands_still(blocks.over(stretch)) for stretch in _stretches(len(blocks))):
+    found += search(pair for pair in written if not _is_among(pair[1], found, samples.factor))
+    if found or copies or any(stands_still(blocks.over(stretch)) for stretch in _stretches(len(blocks))):
         return found
     scene = blocks.over(np.ones(len(blocks), bool))
-    del blocks, search  # which take much memory
+    del blocks  # which take much memory
     warmth = warmth_of(footage)
     samples = take_samples(warmth)
     blocks = BlockStatistics(samples)
@@ -144,6 +150,12 @@ def _is_among(candidate: Candidate, found: list[Detection], factor: int) -> bool
     """Whether something was found at the place of a candidate, and in its frames if these are known."""
     start, stop = candidate.frames or (0, np.inf)
     return any(one.start < stop and start < one.stop and _same_place(candidate.box, one.box, factor) for one in found)
+
+
+def _is_copy(footage: Footage, samples: Samples, candidate: Candidate, copies: list[Detection]) -> bool:
+    """Whether the copies of a mark, as far as they are always there, cover nearly all edges of a candidate."""
+    lasting = [one for one in copies if one.frames() == (0, len(footage))]
+    return bool(lasting) and covered_share(*_at_full_size(footage, samples, candidate), lasting) > OF_COPIES
 
 
 def _blocks_of(samples: Samples, mark: Detection) -> np.ndarray:

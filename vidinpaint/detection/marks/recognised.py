@@ -64,7 +64,7 @@ def tiled_marks(footage: Footage, samples: Samples, view: View) -> list[Detectio
         return []
     copies = [trimmed(view.box, dilate(view.enlarged(one), HALO)) for one in groups_of(pixels, GAP)]
     times = _times(footage, samples, view, pixels)
-    return [Detection("mark", *frames, *copy, 1.0) for _, frames in times for copy in copies]
+    return [Detection("mark", *frames, *copy, 1.0, repeated=True) for _, frames in times for copy in copies]
 
 
 def is_held(mark: Detection, others: list[Detection]) -> bool:

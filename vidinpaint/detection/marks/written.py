@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterator
 
 import cv2
 import numpy as np
+from numpy.typing import ArrayLike
 
 from vidinpaint.core.window import Box
 from vidinpaint.detection.detection import trimmed
@@ -19,6 +20,7 @@ from vidinpaint.detection.marks.candidates import Candidate, bridged
 from vidinpaint.detection.marks.sampling import reduced
 from vidinpaint.detection.marks.statistics import gradient
 from vidinpaint.detection.text.probability_map import FindLines, Found
+from vidinpaint.numerics.median import median
 from vidinpaint.numerics.morphology import dilate
 
 OF_SCENE = 25  # samples of which the median is the scene
@@ -50,19 +52,18 @@ CERTAINTY = 12.0  # standard errors, which other marks of this confidence have
 def scene_of(grey: np.ndarray) -> np.ndarray:
     """uint8 (h, w): what stands still in the samples uint8 (N, h, w) of one shot."""
     some = np.unique(np.linspace(0, len(grey) - 1, min(len(grey), OF_SCENE)).round().astype(int))
-    return np.asarray(np.median(grey[some], axis=0).astype(np.uint8))
+    return _typical(grey[some])
 
 
 def chroma_of(footage: Footage, start: int, stop: int, factor: int) -> list[np.ndarray]:
     """Both chroma channels uint8 (h, w) of what stands still in the frames start:stop, `factor` times smaller."""
     frames = np.unique(np.linspace(start, stop - 1, OF_CHROMA).round().astype(int)).tolist()
     pictures = [cv2.cvtColor(footage.rgb(frame, frame + 1)[0], cv2.COLOR_RGB2YCrCb) for frame in frames]
-    return [
-        np.median(
-            [reduced(np.ascontiguousarray(picture[..., channel]), factor) for picture in pictures], axis=0
-        ).astype(np.uint8)
-        for channel in (1, 2)
-    ]
+    return [_typical([reduced(cv2.extractChannel(one, channel), factor) for one in pictures]) for channel in (1, 2)]
+
+
+def _typical(pictures: ArrayLike) -> np.ndarray:
+    return median(np.asarray(pictures, np.float32)).astype(np.uint8)
 
 
 def read_candidates(

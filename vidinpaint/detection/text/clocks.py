@@ -17,7 +17,7 @@ HELD = 0.1  # of the box of a line, that its mask covers at least
 
 def with_whole_clock(found: Detection, footage: Footage) -> Detection:
     """Text or a mark as it was found; or, if its digits change, as text whose mask holds the line from these on."""
-    if found.kind not in ("text", "mark") or found.path or not lasts(found, footage):
+    if found.kind not in ("text", "mark") or found.path or found.repeated or not lasts(found, footage):
         return found
     size = footage.width, footage.height
     seen = found.box.expanded(round(BESIDE * footage.width), round(ABOVE * footage.height), *size)

@@ -63,6 +63,7 @@ class TargetClip:
     frames       reads the clip itself, see `read_frames`. Default: None, it cannot be read
     numbers      the number in the file name of each frame of the whole source. Default: None, there are none
     detections   what a `DetectingSource` has found in the clip. Default: None, nobody has searched it
+    any_found    whether any of the clip's masks has searched it and found something. Default: False
     """
 
     name: str
@@ -80,6 +81,7 @@ class TargetClip:
     frames: ReadFrames | None = None
     numbers: Sequence[int] | None = None
     detections: Sequence[Detection] | None = None
+    any_found: bool = False
 
     @property
     def processed(self) -> slice:
@@ -152,10 +154,17 @@ class DetectingSource(MaskSource):
             remedy = "Write the masks with `vidinpaint detect`, and give their folder instead."
             raise MaskError("a mask that does not search the clip", clip.name, remedy)
         found, height, width = clip.detections, clip.size.height, clip.size.width
-        what = {0: "nothing", 1: "one thing to remove"}.get(len(found), f"{len(found)} things to remove")
-        for line in (f"{clip.name} has found {what}", *self.caveats(), *([] if found else self.advice())):
+        advice = [] if found or clip.any_found else self.advice()
+        for line in (f"{clip.name} has found {_in_words(found)}", *self.caveats(), *advice):
             clip.note(line)
         return lambda start, stop: draw(found, start, stop, height, width)
+
+
+def _in_words(found: Sequence[Detection]) -> str:
+    count = sum(not one.repeated for one in found)
+    single = {0: "", 1: "one thing to remove"}.get(count, f"{count} things to remove")
+    repeated = "a mark that is repeated all over the frame" if count < len(found) else ""
+    return ", and ".join(filter(None, (single, repeated))) or "nothing"
 
 
 def as_mask(values: np.ndarray) -> np.ndarray:

@@ -5,7 +5,6 @@ from pathlib import Path
 import cv2
 import numpy as np
 
-from vidinpaint.core.window import Box
 from vidinpaint.detection.text.probability_map import Found, line_boxes
 from vidinpaint.weights.catalogue import Weights
 from vidinpaint.weights.onnx_network import OnnxNetwork
@@ -47,10 +46,7 @@ class LineDetector:
                 picture, None, fx=scale, fy=scale, interpolation=cv2.INTER_AREA if scale < 1 else cv2.INTER_CUBIC
             )
         )
-        return [
-            Found(_scaled(line.box, 1 / scale, width, height), line.score)
-            for line in line_boxes(probability, LEAST_SCORE)
-        ]
+        return [line.scaled(1 / scale, width, height) for line in line_boxes(probability, LEAST_SCORE)]
 
     def _probability(self, picture: np.ndarray) -> np.ndarray:
         """float32 (h, w), 0 to 1."""
@@ -58,11 +54,3 @@ class LineDetector:
         padded = np.zeros((-(-height // STRIDE) * STRIDE, -(-width // STRIDE) * STRIDE, 3), np.float32)
         padded[:height, :width] = cv2.transform(picture.astype(np.float32), AS_TRAINED)
         return self._network(padded)[0, 0, :height, :width]
-
-
-def _scaled(box: Box, factor: float, width: int, height: int) -> Box:
-    """A box in a picture that is larger by a factor, of width x height pixels."""
-    left, top = int(box.x * factor), int(box.y * factor)
-    right = min(width, round((box.x + box.width) * factor + 0.5))
-    bottom = min(height, round((box.y + box.height) * factor + 0.5))
-    return Box(left, top, max(1, right - left), max(1, bottom - top))

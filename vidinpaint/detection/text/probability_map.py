@@ -31,6 +31,14 @@ class Found:
         """The same line in a frame, if it was found in the part of it that begins at (x, y)."""
         return Found(replace(self.box, x=self.box.x + x, y=self.box.y + y), self.score)
 
+    def scaled(self, factor: float, width: int, height: int) -> "Found":
+        """The same line in a picture that is larger by a factor, of width x height pixels."""
+        box = self.box
+        left, top = int(box.x * factor), int(box.y * factor)
+        right = min(width, round((box.x + box.width) * factor + 0.5))
+        bottom = min(height, round((box.y + box.height) * factor + 0.5))
+        return Found(Box(left, top, max(1, right - left), max(1, bottom - top)), self.score)
+
 
 FindLines = Callable[[np.ndarray], list[Found]]
 """find(picture): the lines of text in a picture uint8 (H, W, 3) RGB."""

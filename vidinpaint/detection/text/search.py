@@ -27,6 +27,7 @@ from vidinpaint.detection.text.planes import in_plane
 from vidinpaint.detection.text.probability_map import FindLines, Found
 from vidinpaint.detection.text.samples import Track, sampled
 from vidinpaint.detection.text.shade import shade_of
+from vidinpaint.detection.text.short_lines import ShortLines, usual_place
 from vidinpaint.detection.text.timing import timed
 from vidinpaint.detection.text.titles.find import moving_titles
 from vidinpaint.detection.text.titles.ways import SURE, WIDE
@@ -127,6 +128,10 @@ def _follow(footage: Footage, find: FindLines, counts: Callable[[Found], bool]) 
         footage.progress(frame - previous)
     for frame in sorted(hiding_words(linker.finish(len(footage)))):
         lines[frame] = list(filter(counts, find(read(frame))))
+    if place := usual_place(tracks := linked(), footage):
+        short = ShortLines(find, place)
+        for frame in short.gaps(frames, tracks):
+            lines[frame] += filter(counts, short.lines(read(frame)))
     looked: set[int] = set()
     for _ in range(ROUNDS):
         places = {frame: word for frame, word in overlooked(linked()) if frame in lines and frame not in looked}

@@ -237,3 +237,10 @@ def test_what_stays_long_but_is_taken_for_a_letter_only_once_needs_a_high_score(
     answers = iter([[], [Found(Box(146, 147, 22, 24), score)]])
     found = find_text(footage(frames), lambda _: next(answers, []), Area(), Area(), scene=False)
     assert bool(found) == masked
+
+
+@pytest.mark.parametrize(("times", "masked"), [(1, False), (9, True)])
+def test_a_small_sign_that_people_pass_is_no_title_if_it_is_taken_for_text_only_once(times: int, masked: bool) -> None:
+    frames = blend(background(40, 2), text_layer("H", 154, 85, 2), lambda _: 1)
+    answers = iter([[Found(Box(150, 67, 22, 24), 0.95)]] * times)
+    assert bool(find_text(footage(frames), lambda _: next(answers, []), Area(), Area(), scene=False)) == masked

@@ -120,3 +120,11 @@ def test_lines_above_one_another_have_ways_of_their_own_and_a_long_way_is_divide
 def test_of_many_lines_that_move_only_the_tallest_are_followed() -> None:
     tracks = [Track(Box(20, 20 * line, 150, 10 + line), 0, 20, 0.99, -1, 30, (0, 10, 20)) for line in range(8)]
     assert [way.tracks for way in ways_of(tracks, footage(PLAIN))] == [[track] for track in tracks[::-1][:AT_ONCE]]
+
+
+@pytest.mark.parametrize("pans", [False, True])
+def test_letters_on_a_plain_banner_are_told_from_a_title_by_the_rest_of_the_frame(pans: bool) -> None:
+    ground = background(FRAMES, int(pans))
+    ground[:, 20:110] = 90
+    frames, _ = titled(ground, lambda time: moved(25 - FRAMES * time))
+    assert bool(Text(size=WIDTH).detect(footage(frames))) != pans

@@ -22,7 +22,16 @@ from vidinpaint.detection.text.linking import SAME, Linker, share
 from vidinpaint.detection.text.looks import Look, looks_at
 from vidinpaint.detection.text.moving import Chain, MovingLinker, overlays, passes
 from vidinpaint.detection.text.moving_lines import moving_lines
-from vidinpaint.detection.text.overlay import FADING, in_time, is_on_page, is_overlay, is_with, rests, seconds
+from vidinpaint.detection.text.overlay import (
+    FADING,
+    in_time,
+    is_on_page,
+    is_overlay,
+    is_placed,
+    is_with,
+    rests,
+    seconds,
+)
 from vidinpaint.detection.text.planes import in_plane
 from vidinpaint.detection.text.probability_map import FindLines, Found
 from vidinpaint.detection.text.samples import Track, sampled
@@ -36,6 +45,7 @@ from vidinpaint.numerics.threads import made_ahead
 
 ROUNDS = 3  # of looking for short words beside those that were found, each of which may tell of another one
 LONG = 2.0  # seconds in which a letter would have been found more than once
+SEVERAL = 0.8  # seconds of which three frames are sampled
 TALLEST = 0.2  # of the frame's height; what is higher is no line of subtitles or credits
 TALLEST_TITLE, CERTAIN = 1 / 3, 0.97  # the same of a title, and the score of the detector that such a line needs
 
@@ -84,7 +94,8 @@ def _resting_lines(
             settled.append(line)
         if not page:
             styles[line] = look.track.box, LetterEdges.of(glyphs.statistics.level, glyphs.mask)
-        if scene or is_overlay(look, glyphs, (start, stop), visibility, activity.values, footage, page):
+        sure = is_placed(look.track.box, footage) or not _is_doubtful(look.track, seconds(footage, start, stop))
+        if scene or (sure and is_overlay(look, glyphs, (start, stop), visibility, activity.values, footage, page)):
             found.append(line)
         elif (start, stop) not in footage.shots:
             unsure.append(line)
@@ -177,8 +188,13 @@ def _lines(
 
 def _is_chance(track: Track, footage: Footage) -> bool:
     """Whether something like a letter stays for long, but was taken for one only once, and in doubt."""
-    is_doubtful = track.confidence < SURE and track.box.width < WIDE * track.box.height
-    return is_doubtful and len(track.found) == 1 and seconds(footage, *track.frames()) > LONG
+    return _is_doubtful(track, 0) and seconds(footage, *track.frames()) > LONG
+
+
+def _is_doubtful(track: Track, lasting: float) -> bool:
+    """Whether something short was taken for text only once: with a low score, or although it lasts so many seconds."""
+    is_once = len(track.found) == 1 and track.box.width < WIDE * track.box.height
+    return is_once and (track.confidence < SURE or lasting > SEVERAL)
 
 
 def _counts(line: Found, footage: Footage, only: Area, without: Area) -> bool:

@@ -6,6 +6,7 @@ import numpy as np
 
 from vidinpaint.detection.text.looks import Look
 from vidinpaint.detection.text.planes import core, high_frequencies
+from vidinpaint.numerics.correlation import correlation
 from vidinpaint.numerics.median import median
 from vidinpaint.numerics.threads import stacked
 
@@ -18,6 +19,7 @@ FULL = 0.8  # of the largest visibility, from which a frame counts as showing th
 VISIBLE = 0.05
 """Visibility above that of frames without the line, from which a fading line is still seen: 10 of 200 grey levels."""
 NOISE = 3.0  # standard deviations of the visibility in frames without the line
+ALIKE = 0.25  # correlation across a cut, from which a line goes on; see `linking.ALIKE`, which is stricter
 OUTER = 4  # frames at the end of what was looked at, which do not show the line
 RISE = 0.04  # a fade does not go back by more than this; a line that stays half-visible does not count as fading
 
@@ -33,19 +35,27 @@ def timed(look: Look, shots: tuple[tuple[int, int], ...]) -> tuple[int, int, np.
     live = live & (visibility > HALF) if (live & (visibility > HALF)).any() else live
     first, last = int(np.flatnonzero(live)[0]), int(np.flatnonzero(live)[-1])
     shot = np.searchsorted([begin for begin, _ in shots], numbers, side="right")
-    start = first - _reach(visibility[: first + 1][::-1], shot[: first + 1][::-1])
-    stop = last + _reach(visibility[last:], shot[last:])
-    return int(numbers[start]), int(numbers[stop]) + 1, visibility
+    earlier, later = np.arange(first, -1, -1), np.arange(last, len(numbers))
+    before, after = (_reach(visibility[_up_to_cut(look, way, shot, visibility)]) for way in (earlier, later))
+    return int(numbers[first - before]), int(numbers[last + after]) + 1, visibility
 
 
-def _reach(visibility: np.ndarray, shot: np.ndarray) -> int:
-    """How many frames after the first one still show the line, of frames that lead away from it.
+def _up_to_cut(look: Look, way: np.ndarray, shot: np.ndarray, visibility: np.ndarray) -> np.ndarray:
+    """Indices of frames that lead away from the line; those behind a cut only if it goes on there.
+
+    There is another background, which may have much contrast by itself: so the two sides have to be alike, too.
 
     shot  the number of the shot that each frame is in
     """
-    other = np.flatnonzero(shot != shot[0])
-    if len(other) and visibility[other[0]] < FULL:  # it does not continue behind the cut, which has another background
-        visibility = visibility[: other[0]]
+    for cut in np.flatnonzero(np.diff(shot[way])):
+        near, far = way[cut : cut + 2]
+        if visibility[far] < FULL or correlation(*_high(look, look.grey[[near, far]])) < ALIKE:
+            return way[: cut + 1]
+    return way
+
+
+def _reach(visibility: np.ndarray) -> int:
+    """How many frames after the first one still show the line, of frames that lead away from it."""
     if len(visibility) == 1:
         return 0
     outer = visibility[1:][-OUTER:]
@@ -64,10 +74,7 @@ def _reach(visibility: np.ndarray, shot: np.ndarray) -> int:
 
 def visible(look: Look) -> np.ndarray:
     """float32 (n,): the least-squares factor of the line's high frequencies in each frame."""
-    height = look.track.box.height
-    own = look.track.box.within(look.box)
-    part = core(own).within(own).slices
-    high = stacked(lambda image: high_frequencies(image, height)[part], look.grey[:, *own.slices])
+    high = _high(look, look.grey)
     shown = (look.frames >= look.track.first) & (look.frames <= look.track.last)
     for _ in range(2):  # the second time with the frames that show it fully
         line = median(high[shown])
@@ -76,3 +83,10 @@ def visible(look: Look) -> np.ndarray:
         values /= max(float(np.quantile(values, 0.9)), 1e-6)
         shown = values > FULL
     return np.asarray(values, np.float32)
+
+
+def _high(look: Look, grey: np.ndarray) -> np.ndarray:
+    """float32 (n, h, w): the high frequencies in the core of the line, of some frames of the look."""
+    own = look.track.box.within(look.box)
+    part = core(own).within(own).slices
+    return stacked(lambda image: high_frequencies(image, own.height)[part], grey[:, *own.slices])

@@ -11,6 +11,7 @@ import numpy as np
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.text.glyphs import BESIDE
 from vidinpaint.detection.text.overlay import CORES, is_centred, moments_alone, moves_behind
+from vidinpaint.detection.text.titles.camera import moves_with_camera
 from vidinpaint.detection.text.titles.title import Title
 from vidinpaint.numerics.affine import seen_through
 from vidinpaint.numerics.correlation import correlation
@@ -38,7 +39,9 @@ def is_title(title: Title, grey: np.ndarray, footage: Footage) -> bool:
     parts = glyphs.statistics, glyphs.strokes, beside
     alone = (ends - cuts).intersection(moments_alone(*parts))
     placed = ends - cuts or all(is_centred(track.box, footage) for track in title.way.tracks)
-    return bool(alone or (placed and moves_behind(*parts, CORES))) and not _moves_with_scene(title, grey, footage)
+    if not (alone or (placed and moves_behind(*parts, CORES))):
+        return False
+    return not _moves_with_scene(title, grey, footage) and not moves_with_camera(title, footage)
 
 
 def _is_in(title: Title, frame: int, footage: Footage) -> bool:

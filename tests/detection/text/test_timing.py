@@ -1,0 +1,32 @@
+"""The frames that show a line, around a cut."""
+
+import numpy as np
+import pytest
+
+from tests.detection.text.subtitles import HEIGHT, WIDTH, background, blend, text_layer
+from vidinpaint.core.window import Box
+from vidinpaint.detection.text.looks import Look
+from vidinpaint.detection.text.samples import Track
+from vidinpaint.detection.text.timing import timed
+
+SHOTS = (0, 10), (10, 20)
+LINE = text_layer("Where were you?", 80, 165, 2)
+
+
+def time_of(frames: np.ndarray) -> tuple[int, int]:
+    """Of what was found in the last frame before the cut."""
+    track = Track(Box(76, 146, 168, 26), 9, 9, 1.0, 0, 10, (9,))
+    return timed(Look(track, Box(0, 0, WIDTH, HEIGHT), np.arange(20), frames[..., 0]), SHOTS)[:2]
+
+
+def test_a_line_goes_on_behind_a_cut() -> None:
+    ground = np.concatenate([background(10, 1), background(10, 1, seed=1)])
+    assert time_of(blend(ground, LINE, lambda frame: 4 <= frame < 15)) == (4, 15)
+
+
+@pytest.mark.parametrize("seed", range(3))
+def test_a_busy_picture_behind_a_cut_does_not_continue_a_faint_thing(seed: int) -> None:
+    faint = blend(np.full((10, HEIGHT, WIDTH, 3), 128, np.uint8), LINE, lambda _: 0.05)
+    clutter = np.random.default_rng(seed).integers(0, 256, (HEIGHT, WIDTH, 1), np.uint8)
+    busy = blend(np.broadcast_to(clutter, faint.shape), LINE, lambda _: 0.1)
+    assert time_of(np.concatenate([faint, busy]))[1] == 10

@@ -10,16 +10,15 @@ import numpy as np
 
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.text.titles.title import Title
-from vidinpaint.flow.dis import Dis
 from vidinpaint.numerics.channels import lengths
-from vidinpaint.numerics.threads import one_opencv_thread
 
 PAIRS, APART = 8, 0.1  # of frames that are compared; and seconds between the two of a pair
 FEWEST = 3  # pairs in which it moves: for a moment, a title may move as the picture does
-LONG_SIDE = 320  # pixels of the pictures in which motion is measured
+LONG_SIDE, POINTS = 320, 300  # pixels of the pictures in which motion is measured, and points that are followed
 LEAST_WAY = 1.0  # pixels of these that the line moves in a pair that tells
 EDGE, TEXTURED = 8, 0.1  # grey levels of what shows motion, and its least share of the frame
-OFF, MOST = 0.3, 0.5  # of the line's way, by which a pixel's may differ; share of the pixels that move so
+OFF = 0.3  # of the line's way, by which that of a point may differ
+MANY = 0.3  # share of the points that move so. Measured: about 0.5 beside a banner in a pan, under 0.05 beside titles
 
 
 def moves_with_camera(title: Title, footage: Footage) -> bool:
@@ -28,7 +27,7 @@ def moves_with_camera(title: Title, footage: Footage) -> bool:
     pairs = list(pairwise(title.shown[::apart]))
     shares = [_share_along(title, footage, *pair) for pair in pairs[:: -(-len(pairs) // PAIRS) or 1]]
     told = [share for share in shares if share is not None]
-    return len(told) >= FEWEST and float(np.median(told)) > MOST
+    return len(told) >= FEWEST and float(np.median(told)) > MANY
 
 
 def _share_along(title: Title, footage: Footage, first: int, second: int) -> float | None:
@@ -47,6 +46,6 @@ def _share_along(title: Title, footage: Footage, first: int, second: int) -> flo
     textured = (cv2.morphologyEx(before, cv2.MORPH_GRADIENT, np.ones((3, 3), np.uint8)) > EDGE) & (small(away) > 0)
     if textured.mean() < TEXTURED:
         return 0.0
-    with one_opencv_thread():
-        flow = Dis().between(before, after)
-    return float(np.mean(lengths(flow - way)[textured] < OFF * np.hypot(*way)))
+    points = np.argwhere(textured)[:: -(-np.count_nonzero(textured) // POINTS), ::-1].astype(np.float32, order="C")
+    later, _, _ = cv2.calcOpticalFlowPyrLK(before, after, points, points.copy())
+    return float(np.mean(lengths(later - points - way) < OFF * np.hypot(*way)))

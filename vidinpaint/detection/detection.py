@@ -68,6 +68,10 @@ class Detection:
         """start, stop."""
         return self.start, self.stop
 
+    def later(self, frames: int) -> "Detection":
+        """The same in a footage that begins so many frames earlier."""
+        return replace(self, start=self.start + frames, stop=self.stop + frames)
+
     def corner(self, frame: int) -> tuple[int, int]:
         """Upper left corner (x, y) in one of the frames start:stop."""
         return self.path[frame - self.start] if self.path else (self.box.x, self.box.y)

@@ -67,5 +67,4 @@ def _search(
     resting = (one for one in known if not one.path and one.start < stop and start < one.stop)
     there = (replace(one, start=max(one.start, start) - start, stop=min(one.stop, stop) - start) for one in resting)
     part = replace(footage.cut(start, stop), known=tuple(there))
-    found = (with_whole_clock(one, part) for one in source.detect(part))
-    return tuple(replace(one, start=one.start + start, stop=one.stop + start) for one in found)
+    return tuple(with_whole_clock(one, part).later(start) for one in source.detect(part))

@@ -1,5 +1,7 @@
 """The second opinion on what stands still."""
 
+from dataclasses import replace
+
 import numpy as np
 
 from tests.detection.marks.test_find import HEIGHT, WIDTH, footage, panned
@@ -38,3 +40,11 @@ def test_a_broad_plate_stays_whole() -> None:
     whole = confirmed(footage(panned(frames=16) * (1 - 0.4 * plate) + 102 * plate), found(plate))
     assert whole is not None
     assert draw([whole], 0, 1, HEIGHT, WIDTH)[0][plate > 0].all()
+
+
+def test_an_emblem_above_a_mark_is_added_if_both_stay_across_a_cut() -> None:
+    above = [(MIDDLE[0][0], MIDDLE[0][1] - 24)]
+    clip = replace(still_with(0.5 * rings(MIDDLE + above)), shots=((0, 8), (8, 16)))
+    whole = confirmed(clip, found(rings(MIDDLE)))
+    assert whole is not None
+    assert_covered([whole], rings(MIDDLE + above))

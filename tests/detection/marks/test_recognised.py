@@ -107,3 +107,13 @@ def test_a_sign_that_the_camera_turns_away_from_is_left_alone() -> None:
     alpha = 0.5 * rings(ELSEWHERE)
     picture = 0.6 * texture(HEIGHT, WIDTH) * (1 - alpha) + 255 * alpha
     assert not recognised_marks(footage(np.stack([np.roll(picture, 4 * max(0, t - 24), 1) for t in range(48)])))
+
+
+def test_beside_a_known_logo_a_long_clip_is_searched_for_brief_marks(monkeypatch: pytest.MonkeyPatch) -> None:
+    alpha = 0.5 * np.repeat([rings(ELSEWHERE), rings([])], (14, 34), axis=0)
+    clip = footage(0.6 * texture(HEIGHT, WIDTH) * (1 - alpha) + 255 * alpha)
+    logo = Detection("mark", 0, 48, Box(0, 0, 4, 4), np.ones((4, 4), bool), 1.0)
+    monkeypatch.setattr("vidinpaint.detection.marks.recognised.LONG", 40)
+    view = view_of(clip, 20, 48, Box(0, 0, WIDTH, HEIGHT))
+    (brief,), _ = recognised(clip, take_samples(clip), view, [logo], lambda _: [])
+    assert brief.frames() == (0, 14)

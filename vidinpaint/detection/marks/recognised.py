@@ -29,6 +29,7 @@ CONFIDENCE = 0.5  # the least that any mark has
 KNOWN = 0.75  # of the certain pixels of a sighting: with fewer in the masks of known marks, these lack a word
 HALO = 2  # pixels around the copies of a mark: their mean lacks the faintest edges
 RUN, RUNS = 12, 8  # samples that are looked at together, at least; and such runs in a clip, at most
+LONG = 300  # frames of a clip, from which the time that these take hardly counts
 ALONE = 3.0  # times that a mark's pixels change more than those around it, when it comes or goes
 FADE = 3  # samples after which enough of a mark is seen that fades in
 
@@ -38,7 +39,7 @@ def recognised_marks(
 ) -> tuple[list[Detection], list[Detection]]:
     """Single marks beside those that are known, and the copies of those that are repeated for a part of the clip.
 
-    Such parts are looked at where no mark is seen all the time.
+    In a short clip, such parts are looked at only where no mark is seen all the time.
 
     view  of whole frames, and of the whole clip
     """
@@ -49,7 +50,7 @@ def recognised_marks(
     count = min(RUNS, len(samples.frames) // RUN)
     for run in np.array_split(np.arange(len(samples.frames)), count) if count > 1 else ():
         first, last = samples.frames[run[[1, -2]]]
-        if not any(mark.start <= first and last < mark.stop for mark in found + copies):
+        if len(footage) > LONG or not any(mark.start <= first and last < mark.stop for mark in found + copies):
             part = view_in(np.repeat(samples.grey[run, ..., None], 3, 3), view.box, samples.factor)
             copies += [one for one in tiled_marks(footage, samples, part) if not is_held(one, copies)]
             for seen in transparent_sightings(part):

@@ -1,6 +1,7 @@
 """Logos and watermarks, found by looking at the clip."""
 
 from dataclasses import dataclass
+from functools import partial
 from typing import ClassVar
 
 from vidinpaint.core.settings import setting
@@ -8,6 +9,8 @@ from vidinpaint.detection.area import Area
 from vidinpaint.detection.detection import Detection
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.marks.find import find_marks
+from vidinpaint.detection.marks.repeats import without_gaps
+from vidinpaint.detection.marks.sections import in_sections
 from vidinpaint.marks.matte import MATTE
 from vidinpaint.marks.restoration import RESTORATION
 from vidinpaint.masks.sources.interface import DetectingSource
@@ -36,9 +39,10 @@ class Mark(DetectingSource, Learned):
     def detect(self, footage: Footage) -> list[Detection]:
         """See `DetectingSource`."""
         area = Area.parse(self.area, "mark.area")
+        found = in_sections(footage, partial(find_marks, find_lines=Text(size=DETAIL).finder()))
         return [
             mark
-            for mark in find_marks(footage, Text(size=DETAIL).finder())
+            for mark in without_gaps(found)
             if mark.confidence >= self.confidence
             and (not area.parts or area.holds(mark.box, footage.width, footage.height))
         ]

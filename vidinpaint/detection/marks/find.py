@@ -28,6 +28,7 @@ from vidinpaint.detection.marks.candidates import (
 from vidinpaint.detection.marks.coloured import coloured_parts
 from vidinpaint.detection.marks.confirmation import confirmed
 from vidinpaint.detection.marks.lingering import lingering
+from vidinpaint.detection.marks.next_shots import through_shots
 from vidinpaint.detection.marks.outline import HALO, outline
 from vidinpaint.detection.marks.passing import passing_candidates, what_passes, without_hidden
 from vidinpaint.detection.marks.presence import ALIKE, Pattern, exact_frames, present_samples, shares_of
@@ -71,7 +72,7 @@ def find_marks(footage: Footage, find_lines: FindLines) -> list[Detection]:
     found += copies
     single, brief_copies = recognised_marks(footage, samples, view, found, find_lines)
     found = [mark for mark in found + _confirmed(footage, single) if not is_held(mark, brief_copies)]
-    return sorted(found + brief_copies, key=lambda one: (one.start, one.box))
+    return sorted(through_shots(footage, found) + brief_copies, key=lambda one: (one.start, one.box))
 
 
 def _confirmed(footage: Footage, marks: list[Detection]) -> list[Detection]:

@@ -11,7 +11,7 @@ from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.marks.confirmation import AROUND
 from vidinpaint.detection.marks.view import SURE, view_of
 
-SEEN = 0.15  # of a mask, that the network must recognise: 0.28 of such letters, up to 0.03 in 25 shots without a mark
+SEEN = 0.15  # of a mask, that the network must recognise: 0.28 of such letters, up to 0.03 in 26 shots without a mark
 
 
 def through_shots(footage: Footage, marks: list[Detection]) -> list[Detection]:

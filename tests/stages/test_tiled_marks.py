@@ -15,6 +15,7 @@ from tests.scenes import psnr
 from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.core.window import Window
 from vidinpaint.detection.detection import draw
+from vidinpaint.detection.marks import recognised
 from vidinpaint.detection.marks.find import find_marks
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.propagation.exposure import Levels
@@ -93,3 +94,9 @@ def test_fusing_makes_no_copy_of_a_crop() -> None:
     finally:
         tracemalloc.stop()
     assert peak < pixels.nbytes / 2 + numba.get_num_threads() * 8 * pixels[0].nbytes
+
+
+def test_copies_that_are_known_are_not_searched_again_in_parts_of_a_long_clip(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(recognised, "LONG", 12)
+    monkeypatch.setattr(recognised, "view_in", lambda *_: pytest.fail("a part was searched"))
+    assert {mark.frames() for mark in find_marks(footage(np.tile(MARKED, (2, 1, 1, 1))), lambda _: [])} == {(0, 24)}

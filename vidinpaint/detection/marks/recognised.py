@@ -39,7 +39,7 @@ def recognised_marks(
 ) -> tuple[list[Detection], list[Detection]]:
     """Single marks beside those that are known, and the copies of those that are repeated for a part of the clip.
 
-    In a short clip, such parts are looked at only where no mark is seen all the time.
+    Such parts are looked at where no mark is seen all the time; in a long clip, where no repeated one is.
 
     view  of whole frames, and of the whole clip
     """
@@ -50,7 +50,8 @@ def recognised_marks(
     count = min(RUNS, len(samples.frames) // RUN)
     for run in np.array_split(np.arange(len(samples.frames)), count) if count > 1 else ():
         first, last = samples.frames[run[[1, -2]]]
-        if len(footage) > LONG or not any(mark.start <= first and last < mark.stop for mark in found + copies):
+        shown = [mark for mark in found + copies if mark.start <= first and last < mark.stop]
+        if not shown or (len(footage) > LONG and not any(mark.repeated for mark in shown)):
             part = view_in(np.repeat(samples.grey[run, ..., None], 3, 3), view.box, samples.factor)
             copies += [one for one in tiled_marks(footage, samples, part) if not is_held(one, copies)]
             for seen in transparent_sightings(part):

@@ -49,6 +49,10 @@ class Footage:
         """How many frames last so long, at the mean rate."""
         return round(seconds * (len(self) - 1) / (self.times[-1] or 1))
 
+    def has_cut(self, start: int, stop: int) -> bool:
+        """Whether the frames start:stop are of more than one shot."""
+        return any(start < cut < stop for cut, _ in self.shots)
+
     def cut(self, start: int, stop: int) -> "Footage":
         """The frames start:stop, counted from 0; nothing is `known` of them."""
         shots = [(max(first, start) - start, min(last, stop) - start) for first, last in self.shots]

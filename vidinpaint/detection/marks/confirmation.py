@@ -30,7 +30,7 @@ HALO, OPAQUE_HALO = 2, 3  # pixels around coloured and opaque parts that compres
 def confirmed(footage: Footage, mark: Detection) -> Detection | None:
     """The same mark with its own pixels alone, and with letters in one line with it; None if it looks like none."""
     reach = min(mark.box.width, mark.box.height)
-    is_cut = any(mark.start < cut < mark.stop for cut, _ in footage.shots)  # nothing of the scene stays then
+    is_cut = footage.has_cut(*mark.frames())  # nothing of the scene stays then
     near = mark.box.expanded(3 * reach, 2 * reach if is_cut else reach // 2, footage.width, footage.height)
     wide = near.expanded(AROUND, AROUND, footage.width, footage.height)
     found, inside = np.zeros((2, wide.height, wide.width), bool)

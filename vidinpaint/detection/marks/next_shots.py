@@ -1,6 +1,7 @@
 """`through_shots`: a mark that seems to come or go with a cut, in the shots beside its time.
 
-Its time is told by luma. Green letters before a blue sea have that of the sea, but the network for mattes sees them.
+The frames that show a mark are found by its brightness. Green letters can be exactly as bright as a blue sea behind
+them, and then seem to be gone; the network for mattes also uses colour, and still finds them.
 """
 
 from dataclasses import replace

@@ -15,7 +15,6 @@ BLOCKS = 3  # that are averaged: a second or less of a short clip
 LIKENESS = 0.7  # correlation of the gradients; edges of a scene reach 0.4 by chance
 MISSING = 0.2  # share of the pixels of the original; a few more or less are those of its rim
 AMOUNT = 0.4  # of the mark's gradient at least
-JUMP = 8  # frames between the end of a mark and the beginning of another one, up to which it has jumped
 
 
 def elsewhere(
@@ -61,16 +60,3 @@ def completed(mark: Detection, original: Detection, shift: tuple[int, int], heig
     frame[mark.box.slices] |= mark.mask
     box, mask = trimmed(Box(0, 0, width, height), frame)
     return replace(mark, box=box, mask=mask)
-
-
-def without_gaps(marks: list[Detection]) -> list[Detection]:
-    """Where one mark goes and another one comes a moment later, both last for the frames between.
-
-    A mark that jumps is somewhere in every frame, also where it is as bright as the picture and seems to be gone.
-    """
-    starts, stops = {one.start for one in marks}, {one.stop for one in marks}
-
-    def reached(edge: int, others: set[int], step: int) -> int:
-        return next((frame for frame in range(edge, edge + step * (JUMP + 1), step) if frame in others), edge)
-
-    return [replace(one, start=reached(one.start, stops, -1), stop=reached(one.stop, starts, 1)) for one in marks]

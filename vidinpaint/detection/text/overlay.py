@@ -75,7 +75,7 @@ def is_overlay(
         return True
     if whole:
         return is_title and moves_behind(statistics, strokes, background, CORES)
-    if any(start < cut < stop for cut, _ in footage.shots):
+    if footage.has_cut(start, stop):
         return True
     alone = any(continues(activity, moment) for moment in moments_alone(statistics, strokes, background))
     return (alone or moves_behind(statistics, strokes, background)) and (placed or not page)

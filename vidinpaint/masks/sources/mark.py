@@ -9,8 +9,7 @@ from vidinpaint.detection.area import Area
 from vidinpaint.detection.detection import Detection
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.marks.find import find_marks
-from vidinpaint.detection.marks.repeats import without_gaps
-from vidinpaint.detection.marks.sections import in_sections
+from vidinpaint.detection.marks.jumps import in_sections, without_gaps
 from vidinpaint.marks.matte import MATTE
 from vidinpaint.marks.restoration import RESTORATION
 from vidinpaint.masks.sources.interface import DetectingSource

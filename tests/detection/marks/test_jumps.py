@@ -9,8 +9,7 @@ from tests.detection.text.subtitles import footage
 from vidinpaint.core.window import Box
 from vidinpaint.detection.detection import Detection, draw
 from vidinpaint.detection.footage import Footage
-from vidinpaint.detection.marks.repeats import without_gaps
-from vidinpaint.detection.marks.sections import in_sections
+from vidinpaint.detection.marks.jumps import in_sections, without_gaps
 
 FRAMES, STAY = 3000, 125
 CLIP = footage(np.zeros((FRAMES, 10, 30, 3), np.uint8))

@@ -1,4 +1,4 @@
-"""`in_sections`: a mark that jumps about in a long clip, searched for half a minute at a time.
+"""Marks that jump: `in_sections` searches a long clip half a minute at a time; `without_gaps` joins their stays.
 
 A search looks at a fixed number of frames. In a clip of minutes these are seconds apart: they show that a mark jumps,
 but not when.
@@ -18,6 +18,7 @@ LONG = 45.0  # seconds of a clip, from which stays of two seconds are too short 
 STAYS = 3  # of marks that jump, at least
 LARGER = 1.4  # factor by which the sides of one mark are found to differ
 MOST = 0.8  # of a mark's mask
+JUMP = 8  # frames between the end of a mark and the beginning of another one, up to which it has jumped
 
 
 def in_sections(footage: Footage, search: Callable[[Footage], list[Detection]]) -> list[Detection]:
@@ -30,7 +31,7 @@ def in_sections(footage: Footage, search: Callable[[Footage], list[Detection]]) 
     parts = [one.later(start) for start, stop in _sections(footage) for one in search(footage.cut(start, stop))]
     kept = list(lasting)
     for mark in sorted(_of_the_mark(parts, stays), key=lambda one: one.start - one.stop):
-        kept += list(_not_yet_masked(mark, kept))
+        kept += _not_yet_masked(mark, kept)
     unseen = between(merged(one.frames() for one in kept if one not in lasting), len(footage))
     kept += [part for one in stays for part in _during(one, unseen)]  # a faint mark needs the frames of the whole clip
     return sorted(kept, key=lambda one: (one.start, one.box))
@@ -60,3 +61,16 @@ def _not_yet_masked(mark: Detection, others: list[Detection]) -> Iterator[Detect
 def _during(mark: Detection, times: Iterable[Range]) -> Iterator[Detection]:
     common = ((max(start, mark.start), min(stop, mark.stop)) for start, stop in times)
     return (replace(mark, start=start, stop=stop) for start, stop in common if start < stop)
+
+
+def without_gaps(marks: list[Detection]) -> list[Detection]:
+    """Where one mark goes and another one comes a moment later, both last for the frames between.
+
+    A mark that jumps is somewhere in every frame, also where it is as bright as the picture and seems to be gone.
+    """
+    starts, stops = {one.start for one in marks}, {one.stop for one in marks}
+
+    def reached(edge: int, others: set[int], step: int) -> int:
+        return next((frame for frame in range(edge, edge + step * (JUMP + 1), step) if frame in others), edge)
+
+    return [replace(one, start=reached(one.start, stops, -1), stop=reached(one.stop, starts, 1)) for one in marks]

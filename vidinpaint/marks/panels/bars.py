@@ -30,6 +30,13 @@ def find_bars(mean: np.ndarray, edges: Edges, box: Box) -> list[Panel]:
     return _best_stack([bar for bar in found if bar and not _is_lettering(bar, mean)])
 
 
+def bar_between(top: int, bottom: int, edges: Edges) -> Panel | None:
+    """The best one between two rows, anywhere in the picture of these edges; None if none is large and clear enough."""
+    level, upright = (one - EDGE for one in edges)
+    whole = Box(0, 0, level.shape[1], len(upright))
+    return _between(top, bottom, level, upright, whole) if bottom - top >= LOWEST and whole.width >= NARROWEST else None
+
+
 def _rows(mean: np.ndarray, level: np.ndarray, box: Box) -> list[int]:
     """Those above which the longest edges lie, increasing."""
     rows, columns = box.slices

@@ -5,6 +5,7 @@ from dataclasses import replace
 
 import numpy as np
 
+from vidinpaint.core.ranges import by_time
 from vidinpaint.detection.detection import Detection
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.text.animated.caption import Caption
@@ -13,6 +14,7 @@ from vidinpaint.detection.text.animated.highlights import Highlights
 from vidinpaint.detection.text.animated.single_frames import SingleFrames
 from vidinpaint.detection.text.animated.uncovered import uncovered_letters
 from vidinpaint.detection.text.glow import with_glow
+from vidinpaint.detection.text.panels.find import OnPanel, on_panel, own_panels
 
 
 def in_every_frame(
@@ -24,10 +26,13 @@ def in_every_frame(
     others  what else is masked
     """
     highlights = Highlights()
-    captions, highlighted = _in_colour(footage, captions, highlights)
+    captions, highlighted, on_panels = _in_colour(footage, captions, highlights)
+    panels = dict(own_panels(footage, on_panels, captions))
+    highlighted = [caption for caption in highlighted if caption not in panels]
+    captions = [replace(one, line=panels[one].at_rest) if one in panels else one for one in captions]
     titles = [replace(title, line=with_glow(title.line, picture)) for title, picture in _in_middle(footage, titles)]
     lines = [caption.line for caption in captions]
-    ends = entrances_and_exits(footage, lines)
+    ends = [*entrances_and_exits(footage, lines), *(end for panel in panels.values() for end in panel.on_its_way)]
     letters = uncovered_letters(footage, [*captions, *titles], [*others, *ends], search)
     moving = [title.line for title in titles]
     return [*lines, *moving, *ends, *letters, *highlights.in_all_frames(footage, highlighted)]
@@ -35,15 +40,19 @@ def in_every_frame(
 
 def _in_colour(
     footage: Footage, captions: list[Caption], highlights: Highlights
-) -> tuple[list[Caption], list[Caption]]:
-    """All captions with their glow, and those with a highlighted word; as the middle frame of each shows them."""
-    plain, highlighted = [], []
+) -> tuple[list[Caption], list[Caption], list[OnPanel]]:
+    """All captions with their glow, those with a highlighted word, and those on a panel; by their middle frames."""
+    during = by_time(captions, lambda caption: caption.line.frames())
+    plain, highlighted, on_panels = [], [], []
     for caption, picture in _in_middle(footage, captions):
+        others = [other.box for other in during(caption.line.middle, caption.line.middle + 1) if other is not caption]
         if highlights.behind(caption, picture):
             highlighted.append(caption)
         else:
-            plain.append(replace(caption, line=with_glow(caption.line, picture)))
-    return [*plain, *highlighted], highlighted
+            plain.append(caption := replace(caption, line=with_glow(caption.line, picture)))
+        if one := on_panel(caption, others, picture):
+            on_panels.append(one)
+    return [*plain, *highlighted], highlighted, on_panels
 
 
 def _in_middle(footage: Footage, captions: list[Caption]) -> Iterator[tuple[Caption, np.ndarray]]:

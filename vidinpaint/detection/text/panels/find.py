@@ -1,0 +1,145 @@
+"""`own_panels`: the panels that belong to their lines, also while they come before these and go after them.
+
+One that stays long without its line, such as the bar of a news channel or a wall, is left: its text alone goes.
+"""
+
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass, replace
+from itertools import takewhile
+from typing import NamedTuple
+
+import numpy as np
+
+from vidinpaint.core.ranges import by_time
+from vidinpaint.core.window import Box
+from vidinpaint.detection.detection import Detection, trimmed
+from vidinpaint.detection.footage import Footage
+from vidinpaint.detection.text.animated.caption import Caption
+from vidinpaint.detection.text.animated.runs import joined
+from vidinpaint.detection.text.captions import same_middle
+from vidinpaint.detection.text.gathering import gather
+from vidinpaint.detection.text.panels.outline import panel_behind
+from vidinpaint.detection.text.panels.presence import Presence
+from vidinpaint.detection.text.panels.sides import colour_behind
+from vidinpaint.detection.text.panels.trimmings import with_trimmings
+from vidinpaint.marks.panels.panel import Panel
+from vidinpaint.numerics.morphology import dilate
+
+LONGEST = 1.5  # seconds that a panel comes before its line, or goes after it
+SNUG = 1.0  # heights of a line, up to which a panel that is made for it is longer at either end
+RESTS = 0.7  # of its length, in which a panel is seen in another frame of its line
+SOFT = 3  # pixels around a panel that it tints
+COLOURED = 30  # of 255, by which red, green and blue differ in a panel that tints them much
+AHEAD = 1.0  # heights of a panel by which it may reach beyond the columns in which it is seen while it moves
+
+Columns = dict[int, list[int]]
+"""For some frames: start and stop of a panel, as `Presence.columns` returns them."""
+
+
+@dataclass(frozen=True, eq=False)
+class OnPanel:
+    """A caption on what seems to be a panel in the middle of its time.
+
+    covered  its line with the panel in the mask
+    """
+
+    caption: Caption
+    panel: Panel
+    covered: Detection
+    presence: Presence
+
+
+class PanelMasks(NamedTuple):
+    """A line with its panel, and the panel before and after the time of the line."""
+
+    at_rest: Detection
+    on_its_way: list[Detection]
+
+
+def on_panel(caption: Caption, others: list[Box], picture: np.ndarray) -> OnPanel | None:
+    """picture: uint8 (H, W, 3) RGB, the middle of its time; others: the lines that are shown with it there."""
+    panel = panel_behind(caption.box, others, picture)
+    if panel is None:
+        return None
+    colour, whole = colour_behind(caption.box, picture), with_trimmings(panel, picture).mask(*picture.shape[:2])
+    covered = _covered(caption.line, whole, bool(np.ptp(colour) > COLOURED))
+    return OnPanel(caption, panel, covered, Presence(panel, colour, picture))
+
+
+def own_panels(footage: Footage, found: list[OnPanel], captions: list[Caption]) -> Iterator[tuple[Caption, PanelMasks]]:
+    """The captions whose panel is their own. captions: all, also those without one."""
+    reach, in_colour = footage.frames_in(LONGEST), replace(footage, grey=footage.rgb)
+    during = by_time(captions, lambda caption: caption.line.frames())
+    ways = [_ways(one.caption, reach, len(footage), during) for one in found]
+    wanted = [sorted({*before, *_inside(one.covered), *after}) for one, (before, after) in zip(found, ways)]
+    for number, spans in gather(in_colour, wanted, lambda number, _, picture: found[number].presence.columns(picture)):
+        one, columns = found[number], dict(zip(wanted[number], spans.tolist()))
+        runs = {way: _shown(way, columns) for way in ways[number]}
+        goes = any(_ends_in_shot(run, way, footage) for way, run in runs.items())
+        rests = any(_rests(one.panel, *columns[frame]) for frame in _inside(one.covered))
+        if rests and (goes or _is_snug(one.panel, one.caption.box)):
+            ends = [way[: len(run) + 1] for way, run in runs.items() if 0 < len(run) < reach]
+            yield (
+                one.caption,
+                PanelMasks(one.covered, [_on_its_way(one.covered, end, columns, footage) for end in ends]),
+            )
+
+
+def _covered(line: Detection, panel: np.ndarray, is_coloured: bool) -> Detection:
+    """A line with its panel, bool (H, W). What its mask had far from that was a shade that the luma had feigned."""
+    size = panel.shape[::-1]
+    box, mask = trimmed(Box(0, 0, *size), panel)
+    seen = box.expanded(box.height, box.height, *size)
+    mask, panel = line.drawn(seen), panel[seen.slices]
+    is_masked = not is_coloured and dilate(mask, 1, "square")[panel].all()  # as a shaded box, which is more exact
+    box, mask = trimmed(seen, mask if is_masked else mask | dilate(panel, SOFT, "square"))
+    return replace(line, box=box, mask=mask)
+
+
+def _ways(caption: Caption, reach: int, frames: int, during: Callable[[int, int], list[Caption]]) -> list[range]:
+    """The frames before a caption and those after it, from its time away, until another one is in its place."""
+
+    def is_free(frame: int) -> bool:
+        return not any(same_middle(other.box, caption.box) for other in during(frame, frame + 1))
+
+    ways = range(caption.line.start - 1, -1, -1), range(caption.line.stop, frames)
+    return [way[: len(list(takewhile(is_free, way[:reach])))] for way in ways]
+
+
+def _inside(line: Detection) -> tuple[int, int]:
+    return (line.start + line.middle) // 2, (line.middle + line.stop) // 2
+
+
+def _shown(way: range, columns: Columns) -> range:
+    """The first frames of a way, which show the panel; it may be missed in single ones."""
+    missed = [not columns[frame][1] for frame in way]
+    return way[: next((count for count in range(len(way)) if all(missed[count : count + 2])), len(way))]
+
+
+def _ends_in_shot(run: range, way: range, footage: Footage) -> bool:
+    """Whether the frames of a way go on after a run without a cut, at which anything ends."""
+    if len(run) == len(way):
+        return False
+    first, last = sorted((way[len(run)] - way.step, way[len(run)]))
+    return not footage.has_cut(first, last + 1)
+
+
+def _rests(panel: Panel, start: int, stop: int) -> bool:
+    left, right = panel.left.max(), panel.right.min()
+    return bool(min(stop, right) - max(start, left) > RESTS * (right - left))
+
+
+def _is_snug(panel: Panel, line: Box) -> bool:
+    return bool(max(line.x - panel.left.max(), panel.right.min() - line.x - line.width) < SNUG * line.height)
+
+
+def _on_its_way(line: Detection, frames: range, columns: Columns, footage: Footage) -> Detection:
+    """A panel from its place to where it is seen; in a frame that does not show it clearly, as in the one before."""
+    parts, box = [], line.box
+    for frame in frames:
+        start, stop = columns[frame]
+        if stop:
+            seen = replace(line.box, x=start, width=stop - start)
+            box = line.box.union(seen.expanded(round(AHEAD * seen.height), 0, footage.width, footage.height))
+        parts.append(replace(line, start=frame, stop=frame + 1, box=box, mask=np.ones((box.height, box.width), bool)))
+    return joined(parts[:: frames.step])

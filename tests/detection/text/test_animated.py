@@ -64,24 +64,34 @@ def search() -> SingleFrames:
 def test_a_line_is_followed_while_it_moves_and_fades(on_its_way: Callable[[int], Layer]) -> None:
     way = [on_its_way(t) for t in (1, 2, 3, 4)]
     frames, text = clip([None, None, *way[::-1], *[LINE] * 5, *way, None, None])
-    line = at_rest(frames, text, 6, 11).line
-    found = entrances_and_exits(footage(frames), [line])
+    caption = at_rest(frames, text, 6, 11)
+    line, found = caption.line, entrances_and_exits(footage(frames), [caption])
     assert sorted(one.frames() for one in found) == [(2, 6), (11, 15)]
     assert left(text, [line, *found]) < 0.02
 
 
 def test_a_strip_that_was_taken_for_a_line_does_not_end_the_way_of_one() -> None:
     frames, text = clip([None, changed(LINE, down=18), changed(LINE, down=9), *[LINE] * 5])
-    line = at_rest(frames, text, 3, 8).line
-    half = line.box.height // 2
+    caption = at_rest(frames, text, 3, 8)
+    line, half = caption.line, caption.line.box.height // 2
     strip = Detection("text", 0, 8, Box(0, line.box.y + half // 2, WIDTH, half), np.ones((half, WIDTH), bool), 0.5)
-    assert [one.frames() for one in entrances_and_exits(footage(frames), [line, strip])] == [(1, 3)]
+    found = entrances_and_exits(footage(frames), [caption, replace(caption, line=strip, box=strip.box)])
+    assert [one.frames() for one in found] == [(1, 3)]
+
+
+def test_a_line_that_fades_in_as_it_rises_takes_the_mask_of_its_panel_along() -> None:
+    frames, text = clip([None, changed(LINE, down=14, opacity=0.3), *[LINE] * 5])
+    caption, panel = at_rest(frames, text, 2, 7), Box(20, 100, 280, 60)
+    line = replace(caption.line, box=panel, mask=np.ones((60, 280), bool))
+    (found,) = entrances_and_exits(footage(frames), [replace(caption, line=line)])
+    assert draw([found], 1, 2, HEIGHT, WIDTH)[0][panel.moved(0, 14).slices].all()
+    assert found.box.area < 1.2 * panel.area
 
 
 def test_a_line_that_only_comes_and_goes_gets_nothing_more(search: SingleFrames) -> None:
     frames, text = clip([None] * 3 + [LINE] * 5 + [OTHER] * 5 + [None] * 3)
     captions = [at_rest(frames, text, 3, 8), at_rest(frames, text, 8, 13)]
-    assert not entrances_and_exits(footage(frames), [captions[0].line])
+    assert not entrances_and_exits(footage(frames), captions[:1])
     assert not Highlights().in_all_frames(footage(frames), captions)
     never = SingleFrames(lambda _: pytest.fail("the network was asked"), search.counts, search.network)
     assert not uncovered_letters(footage(frames), captions, [], never)

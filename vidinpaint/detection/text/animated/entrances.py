@@ -14,6 +14,7 @@ from vidinpaint.core.ranges import by_time
 from vidinpaint.core.window import Box
 from vidinpaint.detection.detection import Detection, trimmed
 from vidinpaint.detection.footage import Footage
+from vidinpaint.detection.text.animated.caption import Caption
 from vidinpaint.detection.text.animated.runs import joined
 from vidinpaint.detection.text.captions import around
 from vidinpaint.detection.text.gathering import gather
@@ -33,24 +34,29 @@ STRIP = 0.6  # of the height of a line, up to which another one is only a part o
 SLACK = 0.05  # heights of a line by which it may be beside the place that was found
 
 
-def entrances_and_exits(footage: Footage, lines: list[Detection]) -> list[Detection]:
+def entrances_and_exits(footage: Footage, captions: list[Caption]) -> list[Detection]:
     """Where lines that rest are just before and after their time, as long as no other line has their place."""
-    during, reach = by_time(lines, Detection.frames), footage.frames_in(LONGEST)
+    during, reach = by_time(captions, lambda caption: caption.line.frames()), footage.frames_in(LONGEST)
 
-    def away(line: Detection, frames: range) -> list[int]:
+    def away(caption: Caption) -> Iterator[list[int]]:
         def is_free(frame: int) -> bool:
-            return not any(_has_place(other.box, line.box) for other in during(frame, frame + 1))
+            return not any(_has_place(_letters(other), _letters(caption)) for other in during(frame, frame + 1))
 
-        return list(takewhile(is_free, frames[:reach]))
+        for frames in range(caption.line.start - 1, -1, -1), range(caption.line.stop, len(footage)):
+            yield list(takewhile(is_free, frames[:reach]))
 
-    ways = [(line, way) for line in lines for way in (range(line.start - 1, -1, -1), range(line.stop, len(footage)))]
-    ends = [(line, frames) for line, way in ways if (frames := away(line, way))]
-    wanted, found = [sorted([line.middle, *frames]) for line, frames in ends], []
-    seen = [around(line.box, REACH, footage.width, footage.height) for line, _ in ends]
+    ends = [(caption, frames) for caption in captions for frames in away(caption) if frames]
+    wanted, found = [sorted([caption.line.middle, *frames]) for caption, frames in ends], []
+    seen = [around(caption.line.box, REACH, footage.width, footage.height) for caption, _ in ends]
     for end, grey in gather(footage, wanted, lambda end, _, grey: grey[seen[end].slices].copy()):
         run = sorted(_followed(*ends[end], seen[end], dict(zip(wanted[end], grey))), key=Detection.frames)
         found += [joined(run)] if run else []
     return found
+
+
+def _letters(caption: Caption) -> Box:
+    """What is looked for: its mask may also hold a panel, through which the scene shows while it fades."""
+    return caption.line.box.intersection(caption.box) or caption.line.box
 
 
 def _has_place(other: Box, line: Box) -> bool:
@@ -59,17 +65,18 @@ def _has_place(other: Box, line: Box) -> bool:
     return other.overlaps(line) and apart < LEVEL * line.height and other.height > STRIP * line.height
 
 
-def _followed(line: Detection, frames: list[int], seen: Box, grey: dict[int, np.ndarray]) -> Iterator[Detection]:
+def _followed(caption: Caption, frames: list[int], seen: Box, grey: dict[int, np.ndarray]) -> Iterator[Detection]:
     """A line in one frame after the other, until it is not found; grey: uint8 (h, w), what is seen of each frame."""
-    model, height = grey[line.middle][line.box.within(seen).slices], line.box.height
-    least = max(ALIKE, BY_CHANCE * math.sqrt(height / line.box.width))
-    steps = np.geomspace(1 / SWELLS, SWELLS, 2 * math.ceil(math.log(SWELLS) * line.box.width / (FINE * height)) + 1)
+    line, letters = caption.line, _letters(caption)
+    model, own, height = grey[line.middle][letters.within(seen).slices], letters.within(line.box), letters.height
+    least = max(ALIKE, BY_CHANCE * math.sqrt(height / letters.width))
+    steps = np.geomspace(1 / SWELLS, SWELLS, 2 * math.ceil(math.log(SWELLS) * letters.width / (FINE * height)) + 1)
     shrink, size = min(1.0, HEIGHT / height), 1.0
     for frame in frames:
         picture = np.pad(_strokes(_scaled(grey[frame], shrink)), HEIGHT)  # the line may be partly outside the frame
-        tries = [(*_match(picture, model, line.mask, shrink * size * step), size * step) for step in steps]
+        tries = [(*_match(picture, model, line.mask[own.slices], shrink * size * step), size * step) for step in steps]
         likeness, contrast, corner, size = max(tries)
-        move = np.column_stack([size * np.eye(2), np.subtract(corner, HEIGHT) / shrink])
+        move = np.column_stack([size * np.eye(2), np.subtract(corner, HEIGHT) / shrink - (size * own.x, size * own.y)])
         placed = cv2.warpAffine(line.mask.view(np.uint8), move, (seen.width, seen.height)) > 0
         if likeness < least or contrast < FAINTEST or not placed.any():
             return

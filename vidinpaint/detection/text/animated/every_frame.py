@@ -32,7 +32,7 @@ def in_every_frame(
     captions = [replace(one, line=panels[one].at_rest) if one in panels else one for one in captions]
     titles = [replace(title, line=with_glow(title.line, picture)) for title, picture in _in_middle(footage, titles)]
     lines = [caption.line for caption in captions]
-    ends = [*entrances_and_exits(footage, lines), *(end for panel in panels.values() for end in panel.on_its_way)]
+    ends = [*entrances_and_exits(footage, captions), *(end for one in panels.values() for end in one.on_its_way)]
     letters = uncovered_letters(footage, [*captions, *titles], [*others, *ends], search)
     moving = [title.line for title in titles]
     return [*lines, *moving, *ends, *letters, *highlights.in_all_frames(footage, highlighted)]

@@ -5,7 +5,7 @@ One that stays long without its line, such as the bar of a news channel or a wal
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
-from itertools import takewhile
+from itertools import chain, takewhile
 from typing import NamedTuple
 
 import numpy as np
@@ -71,18 +71,16 @@ def own_panels(footage: Footage, found: list[OnPanel], captions: list[Caption]) 
     reach, in_colour = footage.frames_in(LONGEST), replace(footage, grey=footage.rgb)
     during = by_time(captions, lambda caption: caption.line.frames())
     ways = [_ways(one.caption, reach, len(footage), during) for one in found]
-    wanted = [sorted({*before, *_inside(one.covered), *after}) for one, (before, after) in zip(found, ways)]
+    wanted = [sorted({*chain(*own), *_inside(one.covered), *map(_last_before, own)}) for one, own in zip(found, ways)]
     for number, spans in gather(in_colour, wanted, lambda number, _, picture: found[number].presence.columns(picture)):
         one, columns = found[number], dict(zip(wanted[number], spans.tolist()))
         runs = {way: _shown(way, columns) for way in ways[number]}
         goes = any(_ends_in_shot(run, way, footage) for way, run in runs.items())
         rests = any(_rests(one.panel, *columns[frame]) for frame in _inside(one.covered))
         if rests and (goes or _is_snug(one.panel, one.caption.box)):
-            ends = [way[: len(run) + 1] for way, run in runs.items() if 0 < len(run) < reach]
-            yield (
-                one.caption,
-                PanelMasks(one.covered, [_on_its_way(one.covered, end, columns, footage) for end in ends]),
-            )
+            gradual = [way for way, run in runs.items() if run or not _rests(one.panel, *columns[_last_before(way)])]
+            ends = [way[: len(runs[way]) + 1] for way in gradual if way and len(runs[way]) < reach]
+            yield one.caption, PanelMasks(one.covered, [_moving(one.covered, end, columns, footage) for end in ends])
 
 
 def _covered(line: Detection, panel: np.ndarray, is_coloured: bool) -> Detection:
@@ -104,6 +102,11 @@ def _ways(caption: Caption, reach: int, frames: int, during: Callable[[int, int]
 
     ways = range(caption.line.start - 1, -1, -1), range(caption.line.stop, frames)
     return [way[: len(list(takewhile(is_free, way[:reach])))] for way in ways]
+
+
+def _last_before(way: range) -> int:
+    """The frame of a line from which a way leads away."""
+    return way.start - way.step
 
 
 def _inside(line: Detection) -> tuple[int, int]:
@@ -133,7 +136,7 @@ def _is_snug(panel: Panel, line: Box) -> bool:
     return bool(max(line.x - panel.left.max(), panel.right.min() - line.x - line.width) < SNUG * line.height)
 
 
-def _on_its_way(line: Detection, frames: range, columns: Columns, footage: Footage) -> Detection:
+def _moving(line: Detection, frames: range, columns: Columns, footage: Footage) -> Detection:
     """A panel from its place to where it is seen; in a frame that does not show it clearly, as in the one before."""
     parts, box = [], line.box
     for frame in frames:

@@ -47,6 +47,10 @@ def colour(code: str) -> str:
     return rf"\1c&H{code[4:]}{code[2:4]}{code[:2]}&"
 
 
+def ink_on(ground: str) -> str:
+    return colour("000000" if int(ground[2:4], 16) > 190 else "FFFFFF")
+
+
 def panel(box: Box, code: str, opacity: float, end: str) -> Part:
     w, h, r = box.width, box.height, box.height // 4
     outline = {
@@ -68,8 +72,7 @@ def parts(head: str, width: int, height: int, lot: random.Random) -> tuple[list[
     x, y, gap = lot.randint(15, 60), round(lot.uniform(0.62, 0.76) * height), lot.choice([0, 0, 4])
     lines, boxes = [], []
     for ground, points, text in list(zip(grounds, sizes, words))[: 1 + (layout != "one")]:
-        ink = "000000" if int(ground[2:4], 16) > 190 else "FFFFFF"
-        line = Part(rf"\fs{points}\b{lot.choice([0, 1])}{colour(ink)}", text, 0, 0)
+        line = Part(rf"\fs{points}\b{lot.choice([0, 1])}{ink_on(ground)}", text, 0, 0)
         wide = extent(line, head, width, height).width + 2 * beside
         x = (width - wide) // 2 if layout == "centred" else x
         boxes.append(Box(x, y, wide + spare * (layout != "centred"), points + 2 * above))

@@ -50,6 +50,14 @@ def test_a_bar_with_subtitles_across_its_edge_is_as_wide_as_the_opposite_one(qua
     assert picture([np.ascontiguousarray(np.rot90(frame, quarters))]) == expected
 
 
+def test_a_bar_through_which_a_ticker_runs_is_as_wide_as_the_opposite_one() -> None:
+    frames = [np.full((480, 854), 16, np.uint8) for _ in range(20)]
+    for number, frame in enumerate(frames):
+        frame[40:440] = 120
+        cv2.putText(frame, "rain in the north " * 9, (-7 * number, 465), cv2.FONT_HERSHEY_SIMPLEX, 0.8, 255, 2)
+    assert picture(frames) == Box(0, 40, 854, 400)
+
+
 def test_a_dark_corner_opposite_a_bar_is_none() -> None:
     frame = np.full((480, 854), 120, np.uint8)
     frame[:60] = frame[380:, :200] = 16
@@ -62,6 +70,7 @@ def test_crops_end_at_the_bars() -> None:
     assert find_crops([(inside,)], 854, 480, 64, picture=between) == (Box(36, 62, 188, 128),)
     assert find_crops([(across,)], 854, 480, 64, picture=between) == (Box(36, 0, 188, 62), Box(36, 62, 188, 128))
     assert find_crops([(whole_bar,)], 854, 480, 64, picture=between) == find_crops([(whole_bar,)], 854, 480, 64)
+    assert find_crops([(Box(0, 420, 854, 54),)], 854, 480, 64, picture=between) == (Box(0, 416, 854, 64),)
 
 
 @pytest.mark.parametrize("length", [6, 12])

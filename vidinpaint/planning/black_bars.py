@@ -42,11 +42,14 @@ class BlackBars:
             return None
         frame = read(self._pts)
         height, width = frame.shape
-        scale = height / len(self._brightest)
-        left, top, right, bottom = (
-            int(np.clip(exact, scale * bar, scale * (bar + BLURRED))) if bar else 0
-            for bar, exact in zip(coarse, _bars(frame))
-        )
+        scale, exact = height / len(self._brightest), _bars(frame)
+
+        def bar(side: int) -> int:
+            is_mirrored = abs(exact[side] - exact[side - 2]) <= UNEQUAL  # over all frames, a ticker fills its bar
+            rough = max(coarse[side], coarse[side - 2]) if is_mirrored else coarse[side]
+            return int(np.clip(exact[side], scale * rough, scale * (rough + BLURRED))) if rough else 0
+
+        left, top, right, bottom = map(bar, range(4))
         x, x_end = even_ends(left, right, width)
         y, y_end = even_ends(top, bottom, height)
         if x_end - x < LEAST * width or y_end - y < LEAST * height:

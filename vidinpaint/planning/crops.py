@@ -74,8 +74,12 @@ def _parts(frame: Box, picture: Box | None, panes: Sequence[Box], boxes: list[Bo
         wider = (box.expanded(LEAST_BAR, LEAST_BAR, frame.width, frame.height) for box in filter(part.overlaps, boxes))
         return any(box.intersection(part) == part for box in wider)
 
+    def holds_its_masks(bar: Box) -> bool:
+        """As it does a ticker: however little of it is seen, the picture does not go on there."""
+        return all(box.intersection(bar) == box != bar for box in filter(bar.overlaps, boxes))
+
     bars = _bars(frame, picture) if picture else []
-    if any(map(is_hidden, bars)):
+    if any(is_hidden(bar) and not holds_its_masks(bar) for bar in bars):
         return [frame]
     return [*panes, *bars] if panes and not any(map(is_hidden, panes)) else [picture or frame, *bars]
 

@@ -193,6 +193,8 @@ def _along(before: np.ndarray, after: np.ndarray, moved: tuple[int, int], box: B
     first, second, stayed = (
         high_frequencies(image[part.slices], 24) for image, part in ((before, own), (after, there), (after, own))
     )
+    if abs(dx) > abs(dy):  # the sides of a ticker's band look the same after its motion
+        first, second, stayed = (one - np.median(one[:, ::4], axis=1, keepdims=True) for one in (first, second, stayed))
     near = np.zeros_like(both)
     around = box.expanded(2 * box.height, 2 * box.height, width, height)
     near[

@@ -25,7 +25,7 @@ def moving_lines(footage: Footage, chains: list[Chain], network: GlyphNetwork) -
     for chain, look in _looks_along(footage, chains) if chains else ():
         visibility = visible(look)
         start, stop = _shown(chain, look, visibility, footage)
-        glyphs = glyphs_of(look, visibility, start, stop, [], network)
+        glyphs = glyphs_of(look, _where_whole(chain, look, visibility, footage), start, stop, [], network)
         if glyphs is None:
             continue
         box, mask = trimmed(look.box, glyphs.mask)
@@ -77,6 +77,13 @@ def _look(chain: Chain, frames: list[int], grey: np.ndarray) -> Look:
     margin = round(SURROUNDINGS * box.height)
     seen = Box(box.x - margin, box.y - margin, box.width + 2 * margin, box.height + 2 * margin)
     return Look(Track(box, first, last, chain.confidence, -1, -1, ()), seen, np.array(frames), grey)
+
+
+def _where_whole(chain: Chain, look: Look, visibility: np.ndarray, footage: Footage) -> np.ndarray:
+    """The visibility in the frames that show most of a line, else 0: the end that leaves first needs a mask, too."""
+    inside = np.array([_inside(chain, frame, footage) for frame in look.frames.tolist()])
+    seen = visibility * (inside >= inside.max())
+    return np.asarray(seen / max(min(1.0, seen.max()), SHOWN), np.float32)
 
 
 def _shown(chain: Chain, look: Look, visibility: np.ndarray, footage: Footage) -> tuple[int, int]:

@@ -37,6 +37,7 @@ from vidinpaint.detection.text.probability_map import FindLines, Found
 from vidinpaint.detection.text.samples import Track, sampled
 from vidinpaint.detection.text.shade import shade_of
 from vidinpaint.detection.text.short_lines import ShortLines, usual_place
+from vidinpaint.detection.text.tickers.find import with_tickers
 from vidinpaint.detection.text.timing import timed
 from vidinpaint.detection.text.titles.find import moving_titles
 from vidinpaint.detection.text.titles.ways import SURE, WIDE
@@ -65,7 +66,8 @@ def find_text(footage: Footage, find: FindLines, only: Area, without: Area, scen
     slow = [track for track in still if track in passed and len(track.found) > 1]  # words move evenly as a line zooms
     still = [track for track in still if track not in passed and not _is_chance(track, footage)]
     captions, others, restless = _resting_lines(footage, still, find, search.network, scene)
-    others += moving_lines(footage, chains, search.network)
+    bands, chains = with_tickers(footage, chains)
+    others += [*bands, *moving_lines(footage, chains, search.network)]
     titles = moving_titles(footage, [*restless, *slow], search, scene)
     lines = [*in_every_frame(footage, captions, titles, others, search), *others]
     return sorted(lines, key=lambda line: (line.start, line.box))

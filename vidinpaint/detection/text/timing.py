@@ -81,7 +81,7 @@ def visible(look: Look) -> np.ndarray:
         line[np.abs(line) < np.abs(line).max() * 0.15] = 0  # background, of which the median has left little
         values = (high * line).sum((1, 2)) / max(float((line**2).sum()), 1e-6)
         values /= max(float(np.quantile(values, 0.9)), 1e-6)
-        shown = values > FULL
+        shown = values > FULL if values.max() > FULL else shown  # a plain piece of a band shows nothing
     return np.asarray(values, np.float32)
 
 

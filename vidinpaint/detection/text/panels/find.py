@@ -20,7 +20,7 @@ from vidinpaint.detection.text.captions import same_middle
 from vidinpaint.detection.text.gathering import gather
 from vidinpaint.detection.text.panels.outline import panel_behind
 from vidinpaint.detection.text.panels.presence import Presence
-from vidinpaint.detection.text.panels.sides import colour_behind
+from vidinpaint.detection.text.panels.sides import colour_behind, is_black
 from vidinpaint.detection.text.panels.trimmings import with_trimmings
 from vidinpaint.marks.panels.panel import Panel
 from vidinpaint.numerics.morphology import dilate
@@ -62,6 +62,8 @@ def on_panel(caption: Caption, others: list[Box], picture: np.ndarray) -> OnPane
     if panel is None:
         return None
     colour, whole = colour_behind(caption.box, picture), with_trimmings(panel, picture).mask(*picture.shape[:2])
+    if is_black(colour) and whole.all(1).any():  # the bar below a film; a shaded box is told from that by its time
+        return None
     covered = _covered(caption.line, whole, bool(np.ptp(colour) > COLOURED))
     return OnPanel(caption, panel, covered, Presence(panel, colour, picture))
 

@@ -14,10 +14,11 @@ CLOSE = 2.5  # heights of a line, up to which the middle of another one may be o
 TEXTURE = 0.4  # of `Edges`, where there is no side
 
 
-def panel_behind(line: Box, others: list[Box], picture: np.ndarray) -> Panel | None:
+def panel_behind(line: Box, others: list[Box], picture: np.ndarray, at_edge: bool = False) -> Panel | None:
     """In pixels of a picture uint8 (H, W, 3) RGB; None if the line has none.
 
-    others  the lines that are shown with it: of a panel that holds several, each has the part up to the next one
+    others   the lines that are shown with it: of a panel that holds several, each has the part up to the next one
+    at_edge  whether the edge of the frame may be its top or its bottom. Default: False, too much of a scene is so
     """
     seen = line.expanded(picture.shape[1], round(REACH * line.height), *picture.shape[1::-1])
     band, text, colour = picture[seen.slices], core(line, MARGIN).within(seen), colour_behind(line, picture)
@@ -26,6 +27,9 @@ def panel_behind(line: Box, others: list[Box], picture: np.ndarray) -> Panel | N
     near = [core(other, MARGIN).within(seen) for other in others if _is_near(other, line)]
     top = _side(along, rows.start, -1, [other.y + other.height for other in near])
     bottom = _side(along, rows.stop, 1, [other.y for other in near])
+    if at_edge:
+        top = 0 if top is None and seen.y == 0 else top
+        bottom = seen.height if bottom is None and seen.y + seen.height == len(picture) else bottom
     if top is None or bottom is None or max(along[top], along[bottom]) <= CLEAR:
         return None
     edges = Edges(_clearness(band, colour, rows), _clearness(band.swapaxes(0, 1), colour, columns).T)
@@ -36,8 +40,7 @@ def panel_behind(line: Box, others: list[Box], picture: np.ndarray) -> Panel | N
     bar = bar_between(top, bottom, edges)
     if bar is None or not bar.left.min() <= text.x < bar.right.max():
         return None
-    may_be_letterbox = bar.right.max() - bar.left.min() == seen.width and min(along[top], along[bottom]) <= CLEAR
-    return None if may_be_letterbox else bar._replace(top=seen.y + top)
+    return bar._replace(top=seen.y + top)
 
 
 def _clearness(picture: np.ndarray, colour: np.ndarray, text: slice) -> np.ndarray:

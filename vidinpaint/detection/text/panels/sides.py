@@ -9,6 +9,7 @@ import numpy as np
 from vidinpaint.core.window import Box
 
 NOISE = 12.0  # of 255: differences of colours that count half
+BLACK = 28  # of 255: the bars around a film, with their noise
 
 
 def colour_behind(line: Box, picture: np.ndarray) -> np.ndarray:
@@ -16,6 +17,10 @@ def colour_behind(line: Box, picture: np.ndarray) -> np.ndarray:
     pixels = picture[line.slices].reshape(-1, 3)
     apart = np.abs(pixels - np.median(pixels, axis=0)).sum(1)  # heavy letters draw that median towards them
     return np.asarray(np.median(pixels[apart <= np.median(apart)], axis=0), np.float32)
+
+
+def is_black(colour: np.ndarray) -> bool:
+    return bool(colour.max() < BLACK)
 
 
 def sides(picture: np.ndarray, colour: np.ndarray) -> np.ndarray:

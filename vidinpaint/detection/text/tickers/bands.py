@@ -34,7 +34,8 @@ def band_of(footage: Footage, ticker: Ticker) -> Detection | None:
         mask[max(row.y, panel.top + KEPT) : min(row.y + row.height, panel.bottom - KEPT)] = True
     else:
         mask[panel.top : panel.bottom, row.slices[1]] = True
-        mask = dilate(mask | with_trimmings(panel, picture, longest=np.inf).mask(*mask.shape), SOFT, "square")
+        mask |= with_trimmings(panel, picture, longest=np.inf).mask(footage.height, footage.width)
+        mask = dilate(mask, SOFT, "square")
     presence, least = Presence(panel, colour, picture), SEEN * (panel.right.min() - panel.left.max())
 
     def shows(frame: np.ndarray) -> bool:

@@ -11,7 +11,8 @@ PARTS = 3  # from which a line without a band is a ticker
 
 def with_tickers(footage: Footage, chains: list[Chain]) -> tuple[list[Detection], list[Chain]]:
     """The bands with their tickers; and the lines that are on none, with the parts of tickers that were missed."""
-    bands, missed, on_bands = [], [], set()
+    bands, on_bands = [], set()
+    missed: list[Chain] = []
     for ticker in tickers_among(chains):
         if band := band_of(footage, ticker):
             bands.append(band)

@@ -42,6 +42,17 @@ def test_a_broad_plate_stays_whole() -> None:
     assert draw([whole], 0, 1, HEIGHT, WIDTH)[0][plate > 0].all()
 
 
+def test_the_mask_of_a_panel_has_no_holes() -> None:
+    plate = np.zeros((HEIGHT, WIDTH), np.float32)
+    plate[20:100, 25:175] = 1
+    with_hole = plate.copy()
+    with_hole[48:72, 86:114] = 0
+    frames = panned(frames=16) * (1 - 0.4 * with_hole) + 102 * with_hole
+    whole = confirmed(footage(frames), found(with_hole))
+    assert whole is not None
+    assert draw([whole], 0, 1, HEIGHT, WIDTH)[0][plate > 0].all()
+
+
 def test_an_emblem_above_a_mark_is_added_if_both_stay_across_a_cut() -> None:
     above = [(MIDDLE[0][0], MIDDLE[0][1] - 24)]
     clip = replace(still_with(0.5 * rings(MIDDLE + above)), shots=((0, 8), (8, 16)))

@@ -109,6 +109,14 @@ def test_a_sign_that_the_camera_turns_away_from_is_left_alone() -> None:
     assert not recognised_marks(footage(np.stack([np.roll(picture, 4 * max(0, t - 24), 1) for t in range(48)])))
 
 
+@pytest.mark.parametrize(("step", "count"), [(0, 0), (7, 1)])
+def test_what_lasts_for_one_shot_is_a_mark_only_if_the_picture_moves_in_that(step: int, count: int) -> None:
+    alpha, pictures = 0.5 * rings(ELSEWHERE), np.stack([0.5 * texture(HEIGHT, WIDTH)] * 48)
+    frames = np.stack([np.roll(picture, step * t, 1) for t, picture in enumerate(pictures)]) * (1 - alpha) + 255 * alpha
+    frames[10:] = 220
+    assert len(recognised_marks(footage(frames, ((0, 10), (10, 48))))) == count
+
+
 def test_beside_a_known_logo_a_long_clip_is_searched_for_brief_marks(monkeypatch: pytest.MonkeyPatch) -> None:
     alpha = 0.5 * np.repeat([rings(ELSEWHERE), rings([])], (14, 34), axis=0)
     clip = footage(0.6 * texture(HEIGHT, WIDTH) * (1 - alpha) + 255 * alpha)

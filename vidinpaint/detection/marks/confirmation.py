@@ -23,6 +23,7 @@ BROAD = np.ones((17, 17), np.uint8)  # pixels of a plate
 CONVEX = 0.9  # of its convex hull, that it fills
 MOST_BESIDE = 0.0042  # of the frame: small marks get one more pixel around them, which takes the faintest traces
 PINHOLE = 12  # pixels of a hole that is more likely a fault of the mask than the middle of a letter
+SOLID = 0.9  # of its box: a mask that fills so much is that of a panel, which has no holes
 OPAQUE, COLOURED = 0.85, 0.1  # opacity, and standard deviation between the channels of what a mark changes
 HALO, OPAQUE_HALO = 2, 3  # pixels around coloured and opaque parts that compression spoils; around others, 1
 
@@ -47,7 +48,7 @@ def confirmed(footage: Footage, mark: Detection) -> Detection | None:
     own = without_pinholes(_with_halo(view, likely) | doubtful | _plates(found, likely), PINHOLE)
     wider = dilate(own, 1)
     box, mask = trimmed(wide, wider if (wider & ~likely).sum() < MOST_BESIDE * footage.width * footage.height else own)
-    return replace(mark, box=box, mask=mask)
+    return replace(mark, box=box, mask=without_pinholes(mask, mask.size) if mask.mean() > SOLID else mask)
 
 
 def _crisp(likely: np.ndarray, certain: np.ndarray) -> np.ndarray:

@@ -82,8 +82,9 @@ def _timed(
     part, found = seen.pixels, []
     box, mask = trimmed(view.box, dilate(view.enlarged(part), 1))
     certain = view.enlarged(part & (view.matte.changed > CERTAIN))[box.slices]
-    moves = _moves(view, dilate(part, GAP))
     for (first, last), (start, stop) in _times(footage, samples, view, part):
+        is_shot = (start, stop) in footage.shots and len(footage.shots) > 1  # a cut in the view is no motion
+        moves = _moves(view, dilate(part, GAP), samples.grey[first:last].std(0) / 255 if is_shot else view.deviation)
         there = [one for one in known if one.box.overlaps(box) and one.start < stop and start < one.stop]
         if stop - start == len(footage):
             is_new = not there or (seen.is_placed and covered_share(box, certain, there) < KNOWN)
@@ -117,8 +118,11 @@ def _comes_alone(samples: Samples, part: np.ndarray, first: int, last: int) -> b
     return any(change[part].mean() > ALONE * (change[around].mean() + 1) for change in changes)
 
 
-def _moves(view: View, where: np.ndarray) -> bool:
-    """Whether the picture moves behind most of some pixels, bool (h, w): that blurs its mean, as flicker does not."""
+def _moves(view: View, where: np.ndarray, deviation: np.ndarray) -> bool:
+    """Whether the picture moves behind most of some pixels, bool (h, w): that blurs its mean, as flicker does not.
+
+    deviation  (h, w), of its luma over time, 0 to 1
+    """
     background = view.matte.background @ LUMA
     detail = np.abs(background - cv2.GaussianBlur(background, (0, 0), 3))[where].mean()
-    return bool(np.median(view.deviation[where]) > MOVES * (detail + NOISE))
+    return bool(np.median(deviation[where]) > MOVES * (detail + NOISE))

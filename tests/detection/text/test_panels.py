@@ -12,6 +12,7 @@ from vidinpaint.detection.detection import Detection, draw, trimmed
 from vidinpaint.detection.text.animated.caption import Caption
 from vidinpaint.detection.text.animated.edges import LetterEdges
 from vidinpaint.detection.text.panels.find import on_panel, own_panels
+from vidinpaint.detection.text.panels.ornaments import ornaments
 from vidinpaint.masks.sources.text import Text
 
 RED = 225, 60, 60  # as bright as the background
@@ -101,6 +102,35 @@ def test_the_black_bar_below_a_film_is_no_panel_even_if_the_picture_gets_dark() 
     frames = background(FRAMES, 2)
     frames[:, 100:] = frames[STOP:] = 0
     assert not masks_of(frames, NAME, ROLE).any()
+
+
+def ornaments_of(frames: np.ndarray, shots: tuple = ()) -> np.ndarray:
+    """bool (T, H, W), beside a name that is shown in the frames 6:30."""
+    mask = NAME[1][..., 0] > 0
+    line = Detection("text", 6, 30, *trimmed(Box(0, 0, WIDTH, HEIGHT), mask), 0.9)
+    frames = blend(frames, NAME, lambda t: 6 <= t < 30)
+    caption = Caption(line, line.box.expanded(3, 3, WIDTH, HEIGHT), LetterEdges.of(frames[6, ..., 1] / 1, mask))
+    return draw(ornaments(footage(frames, shots), [caption], []), 0, *frames.shape[:3])
+
+
+@pytest.mark.parametrize("speed", [0, 2])
+def test_a_disc_and_a_rule_that_come_and_go_with_a_name_are_masked(speed: int) -> None:
+    disc = cv2.circle(np.zeros((HEIGHT, WIDTH), np.uint8), (30, 114), 16, 1, cv2.FILLED) > 0
+    shape, far = disc | area(Box(50, 126, 150, 4)), area(Box(200, 88, 20, 14))
+    masks = ornaments_of(painted(background(36, speed), lambda t: (shape | far) & (6 <= t < 30), colour=(250, 200, 0)))
+    assert masks[6:30, shape].all()
+    assert not masks[:, far].any()
+    assert not masks[[5, 30]].any()
+
+
+def test_what_stays_after_a_name_is_no_ornament() -> None:
+    assert not ornaments_of(painted(background(36, 0), lambda t: area(Box(20, 100, 26, 26)) & (t >= 6))).any()
+
+
+def test_what_lasts_from_cut_to_cut_is_no_ornament() -> None:
+    frames = painted(background(36, 0), lambda t: area(Box(20, 100, 26, 26)) & (6 <= t < 30))
+    assert ornaments_of(frames).any()
+    assert not ornaments_of(frames, ((0, 6), (6, 30), (30, 36))).any()
 
 
 def test_the_search_for_text_covers_a_name_on_a_coloured_panel() -> None:

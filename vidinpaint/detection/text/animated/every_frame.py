@@ -15,6 +15,7 @@ from vidinpaint.detection.text.animated.single_frames import SingleFrames
 from vidinpaint.detection.text.animated.uncovered import uncovered_letters
 from vidinpaint.detection.text.glow import with_glow
 from vidinpaint.detection.text.panels.find import OnPanel, on_panel, own_panels
+from vidinpaint.detection.text.panels.ornaments import ornaments
 
 
 def in_every_frame(
@@ -33,6 +34,7 @@ def in_every_frame(
     titles = [replace(title, line=with_glow(title.line, picture)) for title, picture in _in_middle(footage, titles)]
     lines = [caption.line for caption in captions]
     ends = [*entrances_and_exits(footage, captions), *(end for one in panels.values() for end in one.on_its_way)]
+    ends += ornaments(footage, captions, ends)
     letters = uncovered_letters(footage, [*captions, *titles], [*others, *ends], search)
     moving = [title.line for title in titles]
     return [*lines, *moving, *ends, *letters, *highlights.in_all_frames(footage, highlighted)]

@@ -10,6 +10,7 @@ from vidinpaint.detection.text.looks import Look
 from vidinpaint.detection.text.moving import Chain
 from vidinpaint.detection.text.samples import Track
 from vidinpaint.detection.text.tickers.bands import band_of
+from vidinpaint.detection.text.tickers.find import with_tickers
 from vidinpaint.detection.text.tickers.ticker import Ticker, tickers_among
 from vidinpaint.detection.text.timing import visible
 from vidinpaint.masks.sources.text import Text
@@ -38,6 +39,14 @@ def test_a_band_goes_with_its_label_from_when_it_comes_until_it_goes() -> None:
     assert band.frames() == (4, 44)
     assert band.drawn(Box(0, 138, WIDTH, 32)).all()
     assert band.box.height <= 40
+
+
+def test_lines_that_run_on_one_band_with_a_pause_between_them_share_it() -> None:
+    frames = background(FRAMES, 2)
+    frames[:, 138:170] = 20, 60, 200
+    bands, others = with_tickers(footage(with_news(frames)), [part(100, 120), part(250, 120, 25)])
+    assert [band.frames() for band in bands] == [(0, FRAMES)]
+    assert not others
 
 
 def test_a_ticker_without_a_band_has_none() -> None:

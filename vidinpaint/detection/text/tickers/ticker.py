@@ -10,7 +10,8 @@ from vidinpaint.core.window import Box
 from vidinpaint.detection.text.moving import LONGEST, Chain
 
 AS_FAST = 0.15  # by which the speeds of its parts are found to differ
-LEVEL = 0.4  # heights of a line, by which their middles are
+RECENT = 20  # parts of a ticker, of which one is still seen when the next one appears
+LEVEL = 0.4  # heights of a line, by which the middles of its parts differ
 
 
 @dataclass(frozen=True, eq=False)
@@ -55,7 +56,7 @@ def tickers_among(chains: list[Chain]) -> list[Ticker]:
     groups: list[list[Chain]] = []
     for chain in sorted(chains, key=Chain.frames):
         if abs(chain.velocity[0]) > abs(chain.velocity[1]):
-            group = next((group for group in groups if any(_follows(chain, one) for one in group[::-1][:20])), None)
+            group = next((group for group in groups if any(_follows(chain, one) for one in group[-RECENT:])), None)
             if group is None:
                 groups.append([chain])
             else:

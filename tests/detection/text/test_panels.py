@@ -137,3 +137,10 @@ def test_the_search_for_text_covers_a_name_on_a_coloured_panel() -> None:
     panel = np.stack([area(BAR) & (5 <= t < 35) for t in range(40)])
     frames = blend(painted(background(40, 0), lambda t: panel[t]), NAME, lambda t: 9 <= t < 31)
     assert left(panel, Text().detect(footage(frames))) == 0
+
+
+def test_a_panel_stays_or_goes_by_what_its_line_says() -> None:
+    panel = np.stack([area(BAR) & (5 <= t < 35) for t in range(40)])
+    clip = footage(blend(painted(background(40, 0), lambda t: panel[t]), NAME, lambda t: 9 <= t < 31))
+    assert not Text(keep_matching="Jane").detect(clip)
+    assert left(panel, Text(matching="Jane").detect(clip)) == 0

@@ -1,6 +1,7 @@
 """`find_text`: the lines of burnt-in text of a clip."""
 
 from collections.abc import Callable, Iterator
+from dataclasses import replace
 
 import numpy as np
 
@@ -34,6 +35,7 @@ from vidinpaint.detection.text.overlay import (
 )
 from vidinpaint.detection.text.planes import in_plane
 from vidinpaint.detection.text.probability_map import FindLines, Found
+from vidinpaint.detection.text.reading import read_lines
 from vidinpaint.detection.text.samples import Track, sampled
 from vidinpaint.detection.text.shade import shade_of
 from vidinpaint.detection.text.short_lines import ShortLines, usual_place
@@ -51,12 +53,15 @@ TALLEST = 0.2  # of the frame's height; what is higher is no line of subtitles o
 TALLEST_TITLE, CERTAIN = 1 / 3, 0.97  # the same of a title, and the score of the detector that such a line needs
 
 
-def find_text(footage: Footage, find: FindLines, only: Area, without: Area, scene: bool) -> list[Detection]:
+def find_text(
+    footage: Footage, find: FindLines, only: Area, without: Area, scene: bool, read: bool = False
+) -> list[Detection]:
     """Lines of burnt-in text, in the order in which they appear.
 
     only     the area in which lines count; without a part: everywhere
     without  the area in which they do not
     scene    whether text of the scene counts as well
+    read     whether they get their `text`; a panel or an ornament gets that of its line. Default: False
     """
     search = SingleFrames(find, lambda line: _counts(line, footage, only, without), GlyphNetwork())
     still, chains = _follow(footage, find, search.counts)
@@ -66,11 +71,14 @@ def find_text(footage: Footage, find: FindLines, only: Area, without: Area, scen
     slow = [track for track in still if track in passed and len(track.found) > 1]  # words move evenly as a line zooms
     still = [track for track in still if track not in passed and not _is_chance(track, footage)]
     captions, others, restless = _resting_lines(footage, still, find, search.network, scene)
+    if read:
+        lines = read_lines(footage, [caption.line for caption in captions])
+        captions = [replace(caption, line=line) for caption, line in zip(captions, lines)]
     bands, chains = with_tickers(footage, chains)
     others += [*bands, *moving_lines(footage, chains, search.network)]
     titles = moving_titles(footage, [*restless, *slow], search, scene)
     lines = [*in_every_frame(footage, captions, titles, others, search), *others]
-    return sorted(lines, key=lambda line: (line.start, line.box))
+    return sorted(read_lines(footage, lines) if read else lines, key=lambda line: (line.start, line.box))
 
 
 def _resting_lines(

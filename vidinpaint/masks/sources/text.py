@@ -10,7 +10,7 @@ from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.text.glyph_network import GLYPHS
 from vidinpaint.detection.text.network import DETECTOR, LineDetector
 from vidinpaint.detection.text.probability_map import FindLines
-from vidinpaint.detection.text.reading import READER, read_lines
+from vidinpaint.detection.text.reading import READER
 from vidinpaint.detection.text.search import find_text
 from vidinpaint.detection.text.stroke_lines import stroke_lines
 from vidinpaint.detection.text.wording import Wording
@@ -60,8 +60,8 @@ class Text(DetectingSource, Learned):
     def detect(self, footage: Footage) -> list[Detection]:
         """See `DetectingSource`. Raises WeightsError for weights that are missing, damaged or of another network."""
         only, without = Area.parse(self.area, "text.area"), Area.parse(self.keep, "text.keep")
-        found = find_text(footage, self.finder(), only, without, self.scene)
-        return self._matching(read_lines(footage, found)) if self.matching or self.keep_matching else found
+        by_wording = bool(self.matching or self.keep_matching)
+        return self._matching(find_text(footage, self.finder(), only, without, self.scene, read=by_wording))
 
     def caveats(self) -> list[str]:
         """See `DetectingSource`."""

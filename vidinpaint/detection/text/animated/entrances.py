@@ -80,7 +80,8 @@ def _followed(caption: Caption, frames: list[int], seen: Box, grey: dict[int, np
         placed = cv2.warpAffine(line.mask.view(np.uint8), move, (seen.width, seen.height)) > 0
         if likeness < least or contrast < FAINTEST or not placed.any():
             return
-        yield Detection("text", frame, frame + 1, *trimmed(seen, dilate(placed, math.ceil(SLACK * height))), likeness)
+        box, mask = trimmed(seen, dilate(placed, math.ceil(SLACK * height)))
+        yield Detection("text", frame, frame + 1, box, mask, likeness, line.text)
 
 
 def _match(

@@ -43,7 +43,8 @@ def ornaments(footage: Footage, captions: list[Caption], ends: list[Detection]) 
         known = draw(masked(middle, middle + 1), middle, middle + 1, footage.height, footage.width)[0]
         mask = _beside(parts, known[seen[number].slices], caption.box.height)
         if mask.any():
-            found.append(Detection("text", *time, *trimmed(seen[number], mask), caption.line.confidence))
+            box, mask = trimmed(seen[number], mask)
+            found.append(replace(caption.line, start=time[0], stop=time[1], box=box, mask=mask))
     return found
 
 

@@ -196,7 +196,7 @@ def test_lines_are_chosen_by_what_they_say() -> None:
 
 
 def test_nothing_is_read_unless_it_is_asked_for(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.delattr("vidinpaint.masks.sources.text.read_lines")
+    monkeypatch.delattr("vidinpaint.detection.text.search.read_lines")
     (line,) = Text().detect(footage(blend(background(FRAMES, 2), LINE, shown)))
     assert line.text == ""
 

@@ -3,12 +3,15 @@
 import os
 import subprocess
 import sys
+import threading
+import weakref
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 
 import numpy as np
 import pytest
 
-from vidinpaint.numerics.threads import frame_by_frame, made_ahead
+from vidinpaint.numerics.threads import _submitted, frame_by_frame, made_ahead
 
 
 def test_frame_by_frame_equals_one_call() -> None:
@@ -67,3 +70,17 @@ except KeyboardInterrupt:
 def test_a_program_ends_that_was_interrupted_while_it_started_a_thread() -> None:
     command, two_threads = [sys.executable, "-c", INTERRUPTED_START], {**os.environ, "NUMBA_NUM_THREADS": "2"}
     assert subprocess.check_output(command, env=two_threads, text=True, timeout=30) == "interrupted\n"
+
+
+def test_work_that_no_thread_has_begun_keeps_no_array_alive(monkeypatch: pytest.MonkeyPatch) -> None:
+    array, release = np.zeros(4), threading.Event()
+    alive = weakref.ref(array)
+    with ThreadPoolExecutor(1) as busy:
+        busy.submit(release.wait)
+        monkeypatch.setattr("vidinpaint.numerics.threads._pool", lambda _: busy)
+        was_cancelled = _submitted(array.sum).cancel()
+        del array
+        is_freed = alive() is None
+        release.set()
+    assert was_cancelled
+    assert is_freed

@@ -149,12 +149,15 @@ def shared_out(function: Callable[[_Item], _Result], items: Iterable[_Item]) -> 
 def _submitted(function: Callable[[], _Result]) -> Future[_Result]:
     """Ctrl-C may come when the pool has started a thread, and not yet noted it: Python would wait for that for ever."""
     pool = _pool(os.getpid())
+    held = [function]  # the pool keeps what was cancelled until a thread wakes, and with it all arrays that it uses
     try:
-        return pool.submit(function)
+        future = pool.submit(lambda: held.pop()())
     except BaseException:
         _pool.cache_clear()
         pool.shutdown(wait=False)
         raise
+    future.add_done_callback(lambda _: held.clear())
+    return future
 
 
 @cache

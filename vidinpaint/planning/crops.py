@@ -75,7 +75,7 @@ def _parts(frame: Box, picture: Box | None, panes: Sequence[Box], boxes: list[Bo
         return any(box.intersection(part) == part for box in wider)
 
     def holds_its_masks(bar: Box) -> bool:
-        """As it does a ticker: however little of it is seen, the picture does not go on there."""
+        """Whether all masks on a bar lie within it, as that of a ticker: they are filled from the bar alone."""
         return all(box.intersection(bar) == box != bar for box in filter(bar.overlaps, boxes))
 
     bars = _bars(frame, picture) if picture else []

@@ -19,6 +19,7 @@ def gather(
     part: Callable[[int, int, np.ndarray], np.ndarray],
     watch: Callable[[int, np.ndarray], None] = lambda _start, _grey: None,
     later: int = 0,
+    rgb: bool = False,
 ) -> Iterator[tuple[int, np.ndarray]]:
     """Reads the clip once, in order; yields (number of the line, its parts uint8 (n, h, w)) in the order of completion.
 
@@ -26,6 +27,7 @@ def gather(
     part    part(line, frame, grey): a part uint8 (h, w) of the luma uint8 (H, W) of a frame
     watch   watch(start, grey): called with all frames that are read, uint8 (n, H, W) from `start` on
     later   frames behind the last wanted one that are read before a line is handed over. Default: 0
+    rgb     whether frames are uint8 (H, W, 3) RGB instead; parts may have any one shape. Default: False
     """
     waiting = deque(sorted(range(len(wanted)), key=lambda line: wanted[line][0]))
     held: dict[int, list[np.ndarray]] = {}
@@ -34,7 +36,7 @@ def gather(
         while waiting and wanted[waiting[0]][0] < stop:
             held[waiting.popleft()] = []
         if any(start <= frame < stop for line in held for frame in wanted[line]):
-            grey = footage.grey(start, stop)
+            grey = (footage.rgb if rgb else footage.grey)(start, stop)
             watch(start, grey)
             for line, parts in held.items():
                 parts += [part(line, frame, grey[frame - start]) for frame in wanted[line] if start <= frame < stop]

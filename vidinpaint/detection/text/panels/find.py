@@ -62,7 +62,7 @@ def on_panel(caption: Caption, others: list[Box], picture: np.ndarray) -> OnPane
     if panel is None:
         return None
     colour, whole = colour_behind(caption.box, picture), with_trimmings(panel, picture).mask(*picture.shape[:2])
-    if is_black(colour) and whole.all(1).any():  # the bar below a film; a shaded box is told from that by its time
+    if is_black(colour) and whole.all(1).any():  # black from side to side: probably a letterbox bar, which stays
         return None
     covered = _covered(caption.line, whole, bool(np.ptp(colour) > COLOURED))
     return OnPanel(caption, panel, covered, Presence(panel, colour, picture))
@@ -70,11 +70,11 @@ def on_panel(caption: Caption, others: list[Box], picture: np.ndarray) -> OnPane
 
 def own_panels(footage: Footage, found: list[OnPanel], captions: list[Caption]) -> Iterator[tuple[Caption, PanelMasks]]:
     """The captions whose panel is their own. captions: all, also those without one."""
-    reach, in_colour = footage.frames_in(LONGEST), replace(footage, grey=footage.rgb)
-    during = by_time(captions, lambda caption: caption.line.frames())
+    reach, during = footage.frames_in(LONGEST), by_time(captions, lambda caption: caption.line.frames())
     ways = [_ways(one.caption, reach, len(footage), during) for one in found]
     wanted = [sorted({*chain(*own), *_inside(one.covered), *map(_last_before, own)}) for one, own in zip(found, ways)]
-    for number, spans in gather(in_colour, wanted, lambda number, _, picture: found[number].presence.columns(picture)):
+    seen = gather(footage, wanted, lambda number, _, picture: found[number].presence.columns(picture), rgb=True)
+    for number, spans in seen:
         one, columns = found[number], dict(zip(wanted[number], spans.tolist()))
         runs = {way: _shown(way, columns) for way in ways[number]}
         goes = any(_ends_in_shot(run, way, footage) for way, run in runs.items())
@@ -86,7 +86,7 @@ def own_panels(footage: Footage, found: list[OnPanel], captions: list[Caption]) 
 
 
 def _covered(line: Detection, panel: np.ndarray, is_coloured: bool) -> Detection:
-    """A line with its panel, bool (H, W). What its mask had far from that was a shade that the luma had feigned."""
+    """A line with its panel, bool (H, W). Parts of its mask far from the panel were found wrongly, and are dropped."""
     size = panel.shape[::-1]
     box, mask = trimmed(Box(0, 0, *size), panel)
     seen = box.expanded(box.height, box.height, *size)
@@ -97,7 +97,7 @@ def _covered(line: Detection, panel: np.ndarray, is_coloured: bool) -> Detection
 
 
 def _ways(caption: Caption, reach: int, frames: int, during: Callable[[int, int], list[Caption]]) -> list[range]:
-    """The frames before a caption and those after it, from its time away, until another one is in its place."""
+    """The frames before a caption and those after it, the nearest first, until another one is in its place."""
 
     def is_free(frame: int) -> bool:
         return not any(same_middle(other.box, caption.box) for other in during(frame, frame + 1))
@@ -107,7 +107,7 @@ def _ways(caption: Caption, reach: int, frames: int, during: Callable[[int, int]
 
 
 def _last_before(way: range) -> int:
-    """The frame of a line from which a way leads away."""
+    """The first frame of a line for the frames before it, its last one for those after it."""
     return way.start - way.step
 
 
@@ -122,7 +122,7 @@ def _shown(way: range, columns: Columns) -> range:
 
 
 def _ends_in_shot(run: range, way: range, footage: Footage) -> bool:
-    """Whether the frames of a way go on after a run without a cut, at which anything ends."""
+    """Whether a panel is gone after a run of frames, and not because of a cut."""
     if len(run) == len(way):
         return False
     first, last = sorted((way[len(run)] - way.step, way[len(run)]))

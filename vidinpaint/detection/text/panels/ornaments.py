@@ -37,8 +37,8 @@ def ornaments(footage: Footage, captions: list[Caption], ends: list[Detection]) 
     names = [(one, time) for one, time in timed if _may_have_some(one, time, away, footage)]
     wanted = [[start - away, *_while_shown(one.line), stop - 1 + away] for one, (start, stop) in names]
     seen = [_around(one, footage) for one, _ in names]
-    in_colour, found = replace(footage, grey=footage.rgb), []
-    for number, parts in gather(in_colour, wanted, lambda number, _, picture: picture[seen[number].slices].copy()):
+    found = []
+    for number, parts in gather(footage, wanted, lambda number, _, rgb: rgb[seen[number].slices].copy(), rgb=True):
         (caption, time), middle = names[number], names[number][0].line.middle
         known = draw(masked(middle, middle + 1), middle, middle + 1, footage.height, footage.width)[0]
         mask = _beside(parts, known[seen[number].slices], caption.box.height)
@@ -54,7 +54,7 @@ def _whole_time(line: Detection, ends: list[Detection]) -> Range:
 
 
 def _may_have_some(caption: Caption, time: Range, away: int, footage: Footage) -> bool:
-    """Whether a line is no subtitle, and frames tell: from cut to cut, all of a still scene comes and goes with it."""
+    """Not a subtitle, a brief line, or one that lasts from cut to cut: all of a still scene comes and goes then."""
     line, before, after = caption.line, time[0] - away, time[1] + away
     is_shot = footage.has_cut(before, line.start + 1) and footage.has_cut(line.stop - 1, after)
     tells = before >= 0 and after <= len(footage) and not is_shot

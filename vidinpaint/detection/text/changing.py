@@ -13,6 +13,7 @@ import numpy as np
 
 from vidinpaint.core.window import Box
 from vidinpaint.detection.text.network import DETECTOR, LineDetector
+from vidinpaint.detection.text.probability_map import level_lines
 from vidinpaint.detection.text.reading import READER, LineReader
 from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.weights.catalogue import find
@@ -55,7 +56,9 @@ class TextInMask:
 
         detector = LineDetector(find(DETECTOR.method, "", (DETECTOR,)), int(np.clip(max(mask.shape), *SIZES)))
         self._pictures = pictures
-        found = ([line.box for line in detector.lines(picture) if counts(line.box)] for picture in pictures)
+        found = (
+            [line.box for line in level_lines(detector.lines)(picture) if counts(line.box)] for picture in pictures
+        )
         self.lines = [in_reading_order(lines) for lines in found]
 
     @property

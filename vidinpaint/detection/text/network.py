@@ -36,7 +36,7 @@ class LineDetector:
         self._longest = longest
 
     def lines(self, picture: np.ndarray) -> list[Found]:
-        """The level lines of text in a picture uint8 (H, W, 3) RGB, with boxes in its pixels."""
+        """The lines of text in a picture uint8 (H, W, 3) RGB, with boxes in its pixels."""
         height, width = picture.shape[:2]
         scale = min(LARGEST_SCALE, self._longest / max(height, width))
         if min(height, width) * scale < 1:  # a strip of which no row would be left

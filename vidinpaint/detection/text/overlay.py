@@ -9,8 +9,8 @@ sign, a score board or the name of a channel. Text that moves by itself is left 
 Pages and screens are full of text, which also comes and goes: there only subtitles count that come or go alone.
 """
 
-from collections.abc import Iterable
-from dataclasses import replace
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass, replace
 
 import numpy as np
 
@@ -43,6 +43,25 @@ PAGE = 0.08
 take half of that."""
 
 
+@dataclass(frozen=True)
+class Place:
+    """What the place of a line tells: whether it is where subtitles are, is centred, or is one of a page."""
+
+    subtitle: bool
+    centred: bool
+    page: bool
+
+
+PlaceOf = Callable[[Track, tuple[int, int], list[Track]], Place]
+"""place_of(track, shown, others): of a line that is shown in the frames start:stop, beside some others."""
+
+
+def place_in(footage: Footage, track: Track, shown: tuple[int, int], others: list[Track]) -> Place:
+    """A `PlaceOf` for the level lines of a footage."""
+    page = is_on_page(track, shown, others, footage)
+    return Place(is_placed(track.box, footage), is_centred(track.box, footage), page)
+
+
 def is_overlay(
     look: Look,
     glyphs: Glyphs,
@@ -50,7 +69,7 @@ def is_overlay(
     visibility: np.ndarray,
     activity: np.ndarray,
     footage: Footage,
-    page: bool,
+    place: Place,
 ) -> bool:
     """Whether a line is laid over the footage.
 
@@ -58,7 +77,6 @@ def is_overlay(
     shown       the frames that show it, start:stop
     visibility  as `timed` returns it
     activity    float32 (T,): the values of `Activity`
-    page        whether it is one of the lines of a page, see `is_on_page`
     """
     statistics, strokes, background = glyphs.statistics, glyphs.strokes, glyphs.background
     start, stop = shown
@@ -67,10 +85,9 @@ def is_overlay(
         return False
     if motion(look, statistics.level, strokes, shown, visibility) > MOVED:
         return False
-    placed = is_placed(look.track.box, footage)
-    if placed and not page:
+    if place.subtitle and not place.page:
         return True
-    is_title = is_centred(look.track.box, footage) and not page
+    is_title = place.centred and not place.page
     if is_title and _is_in_front(glyphs, look.track.box.height):
         return True
     if whole:
@@ -78,7 +95,7 @@ def is_overlay(
     if footage.has_cut(start, stop):
         return True
     alone = any(continues(activity, moment) for moment in moments_alone(statistics, strokes, background))
-    return (alone or moves_behind(statistics, strokes, background)) and (placed or not page)
+    return (alone or moves_behind(statistics, strokes, background)) and (place.subtitle or not place.page)
 
 
 def is_on_page(track: Track, shown: tuple[int, int], others: Iterable[Track], footage: Footage) -> bool:

@@ -2,10 +2,12 @@
 
 from collections.abc import Callable, Iterator
 from dataclasses import replace
+from functools import partial
 
 import numpy as np
 
 from vidinpaint.core.ranges import by_time
+from vidinpaint.core.window import Box
 from vidinpaint.detection.area import Area
 from vidinpaint.detection.detection import Detection, trimmed
 from vidinpaint.detection.footage import Footage
@@ -25,20 +27,23 @@ from vidinpaint.detection.text.moving import Chain, MovingLinker, overlays, pass
 from vidinpaint.detection.text.moving_lines import moving_lines
 from vidinpaint.detection.text.overlay import (
     FADING,
+    PlaceOf,
     in_time,
-    is_on_page,
     is_overlay,
-    is_placed,
     is_with,
+    place_in,
     rests,
     seconds,
 )
 from vidinpaint.detection.text.planes import in_plane
-from vidinpaint.detection.text.probability_map import FindLines, Found
+from vidinpaint.detection.text.probability_map import FindLines, Found, level_lines
 from vidinpaint.detection.text.reading import read_lines
 from vidinpaint.detection.text.samples import Track, sampled
 from vidinpaint.detection.text.shade import shade_of
 from vidinpaint.detection.text.short_lines import ShortLines, usual_place
+from vidinpaint.detection.text.slanted.find import views_of
+from vidinpaint.detection.text.slanted.stays import Stay, stays_among
+from vidinpaint.detection.text.slanted.view import View
 from vidinpaint.detection.text.tickers.find import with_tickers
 from vidinpaint.detection.text.timing import timed
 from vidinpaint.detection.text.titles.find import moving_titles
@@ -63,26 +68,42 @@ def find_text(
     scene    whether text of the scene counts as well
     read     whether they get their `text`; a panel or an ornament gets that of its line. Default: False
     """
-    search = SingleFrames(find, lambda line: _counts(line, footage, only, without), GlyphNetwork())
-    still, chains = _follow(footage, find, search.counts)
+    search = SingleFrames(level_lines(find), lambda line: _counts(line, footage, only, without), GlyphNetwork())
+    still, chains, stays = _follow(footage, find, search.counts)
+    lines = _level_text(footage, still, chains, search, scene, read)
+    for view in views_of(footage, stays):
+        lines += _slanted_text(footage, view, search, scene, read)
+    return sorted(lines, key=lambda line: (line.start, line.box))
+
+
+def _slanted_text(whole: Footage, view: View, search: SingleFrames, scene: bool, read: bool) -> list[Detection]:
+    """The lines that rest in the middle of a view, as they lie in the whole footage."""
+    footage = view.footage(whole)
+    search = replace(search, counts=lambda line: share(line.box, view.lines) >= SAME)
+    still, _, _ = _follow(footage, search.find, search.counts)
+    captions, others, _ = _resting_lines(footage, still, search, partial(view.place_in, whole), scene, read)
+    lines = read_lines(footage, [*in_every_frame(footage, captions, [], others, search), *others])
+    return [back for line in lines if (back := view.turned_back(line, Box(0, 0, whole.width, whole.height)))]
+
+
+def _level_text(
+    footage: Footage, still: list[Track], chains: list[Chain], search: SingleFrames, scene: bool, read: bool
+) -> list[Detection]:
     still = without_marks(still, footage)
     moving = by_time(chains, Chain.frames)
     passed = {track for track in still if any(passes(chain, track) for chain in moving(*track.frames()))}
     slow = [track for track in still if track in passed and len(track.found) > 1]  # words move evenly as a line zooms
     still = [track for track in still if track not in passed and not _is_chance(track, footage)]
-    captions, others, restless = _resting_lines(footage, still, find, search.network, scene)
-    if read:
-        lines = read_lines(footage, [caption.line for caption in captions])
-        captions = [replace(caption, line=line) for caption, line in zip(captions, lines)]
+    captions, others, restless = _resting_lines(footage, still, search, partial(place_in, footage), scene, read)
     bands, chains = with_tickers(footage, chains)
     others += [*bands, *moving_lines(footage, chains, search.network)]
     titles = moving_titles(footage, [*restless, *slow], search, scene)
     lines = [*in_every_frame(footage, captions, titles, others, search), *others]
-    return sorted(read_lines(footage, lines) if read else lines, key=lambda line: (line.start, line.box))
+    return read_lines(footage, lines) if read else lines
 
 
 def _resting_lines(
-    footage: Footage, still: list[Track], find: FindLines, network: GlyphNetwork, scene: bool
+    footage: Footage, still: list[Track], search: SingleFrames, place_of: PlaceOf, scene: bool, read: bool
 ) -> tuple[list[Caption], list[Detection], list[Track]]:
     """The lines that are laid over the footage; second those on a page, where much other text has their style.
 
@@ -91,27 +112,30 @@ def _resting_lines(
     during = by_time(still, Track.frames)
     activity = Activity(footage, still)
     found, unsure, settled, styles = [], [], [], {}
-    for seen, start, stop, visibility in _lines(footage, still, find, activity):
+    for seen, start, stop, visibility in _lines(footage, still, search.find, activity):
         boxes = [track.box for track in during(start, stop) if share(track.box, seen.track.box) < SAME]
         shade = shade_of(seen, visibility, start, stop, boxes, footage.shots)
         look = seen.near(None if shade is None else shade.box)
-        glyphs = glyphs_of(look, visibility, start, stop, boxes, network, shade)
+        glyphs = glyphs_of(look, visibility, start, stop, boxes, search.network, shade)
         if glyphs is None:
             continue
         line = Detection("text", start, stop, *trimmed(look.box, glyphs.mask), look.track.confidence)
-        page = is_on_page(look.track, (start, stop), during(*look.track.frames()), footage)
-        if page or rests(look, glyphs, (start, stop), visibility):
+        place = place_of(look.track, (start, stop), during(*look.track.frames()))
+        if place.page or rests(look, glyphs, (start, stop), visibility):
             settled.append(line)
-        if not page:
+        if not place.page:
             styles[line] = look.track.box, LetterEdges.of(glyphs.statistics.level, glyphs.mask)
-        sure = is_placed(look.track.box, footage) or not _is_doubtful(look.track, seconds(footage, start, stop))
-        if scene or (sure and is_overlay(look, glyphs, (start, stop), visibility, activity.values, footage, page)):
+        sure = place.subtitle or not _is_doubtful(look.track, seconds(footage, start, stop))
+        if scene or (sure and is_overlay(look, glyphs, (start, stop), visibility, activity.values, footage, place)):
             found.append(line)
         elif (start, stop) not in footage.shots:
             unsure.append(line)
     found = _with_related(found, unsure)
     near = _near(found)
     captions = [Caption(in_time(line, near(line)), *styles[line]) for line in found if line in styles]
+    if read:
+        lines = read_lines(footage, [caption.line for caption in captions])
+        captions = [replace(caption, line=line) for caption, line in zip(captions, lines)]
     return captions, [in_time(line, near(line)) for line in found if line not in styles], _without(still, settled)
 
 
@@ -125,8 +149,11 @@ def _without(tracks: list[Track], lines: list[Detection]) -> list[Track]:
     return [track for track in tracks if not any(is_of(track, line) for line in during(*track.frames()))]
 
 
-def _follow(footage: Footage, find: FindLines, counts: Callable[[Found], bool]) -> tuple[list[Track], list[Chain]]:
-    """The lines that stay at their place, and those that move over the footage."""
+def _follow(
+    footage: Footage, find_all: FindLines, counts: Callable[[Found], bool]
+) -> tuple[list[Track], list[Chain], list[Stay]]:
+    """The level lines that stay at their place, those that move over the footage, and the slanted ones that stay."""
+    find = level_lines(find_all)
     at_hand: dict[int, np.ndarray] = {}
 
     def read(frame: int) -> np.ndarray:
@@ -138,12 +165,14 @@ def _follow(footage: Footage, find: FindLines, counts: Callable[[Found], bool]) 
             linker.add(frame, lines[frame])
         return linker.finish(len(footage))
 
+    every: dict[int, list[Found]] = {}
     lines: dict[int, list[Found]] = {}
     frames, comparisons = sampled(footage), Comparisons(read)
     linker, moving = Linker(comparisons), MovingLinker()
     for picture, previous, frame in zip(made_ahead(map(read, frames), 2), [-1, *frames], frames):
         at_hand = {previous: at_hand.get(previous, picture), frame: picture}  # the reader is busy with later ones
-        lines[frame] = list(filter(counts, find(picture)))
+        every[frame] = list(filter(counts, find_all(picture)))
+        lines[frame] = [line for line in every[frame] if line.slant is None]
         linker.add(frame, lines[frame])
         moving.add(frame, picture, [line for line in lines[frame] if line.box.height <= TALLEST * footage.height])
         footage.progress(frame - previous)
@@ -160,7 +189,7 @@ def _follow(footage: Footage, find: FindLines, counts: Callable[[Found], bool]) 
             lines[frame] += filter(counts, closely(find, read(frame), places[frame]))
         looked |= places.keys()
     still = linked()
-    return still, overlays(moving.chains, still)
+    return still, overlays(moving.chains, still), stays_among(every)
 
 
 def _with_related(found: list[Detection], unsure: list[Detection]) -> list[Detection]:
@@ -209,6 +238,7 @@ def _is_doubtful(track: Track, lasting: float) -> bool:
 
 def _counts(line: Found, footage: Footage, only: Area, without: Area) -> bool:
     box, size = line.box, (footage.width, footage.height)
-    tallest = TALLEST_TITLE if line.score >= CERTAIN and box.width >= WIDE * box.height else TALLEST
+    length, height = (line.slant.length, line.slant.height) if line.slant else (box.width, box.height)
+    tallest = TALLEST_TITLE if line.score >= CERTAIN and length >= WIDE * height else TALLEST
     inside = not only.parts or only.holds(box, *size)
-    return inside and not without.holds(box, *size) and box.height <= tallest * footage.height
+    return inside and not without.holds(box, *size) and height <= tallest * footage.height

@@ -1,0 +1,1 @@
+"""Text that is tilted, or written in a column: it is searched for in a view of the clip in which it is level."""

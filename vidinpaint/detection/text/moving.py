@@ -68,6 +68,10 @@ class Chain:
         x, y = mean + np.array(self.velocity) * (frame - middle)
         return round(float(x)), round(float(y))
 
+    def box_in(self, frame: int) -> Box:
+        """Its box in any frame, by even motion."""
+        return Box(*self.box_at(frame), self.places[0][1].width, self.places[0][1].height)
+
     def widen(self, found: list[Box]) -> None:
         """Let all places include boxes that were found at the last one: parts of the line may be missed at first."""
         box = self.places[-1][1]
@@ -212,7 +216,7 @@ def _along(before: np.ndarray, after: np.ndarray, moved: tuple[int, int], box: B
 def _new_parts(line: Box, followed: list[Box]) -> list[Box]:
     """What is not followed yet of a line: all of it, or parts of a long one."""
     if not _is_long(line):
-        return [] if any(_covered(line, box) >= COVERED for box in followed) else [line]
+        return [] if any(covered(line, box) >= COVERED for box in followed) else [line]
     ends = sorted((box.x, box.x + box.width) for box in followed if _same_line(line, box))
     parts, left = [], line.x
     for start, stop in [*ends, (line.x + line.width, line.x + line.width)]:
@@ -237,7 +241,8 @@ def _same_line(found: Box, place: Box) -> bool:
     return share(found, place) >= SAME and taller < TALLER * lower
 
 
-def _covered(box: Box, by: Box) -> float:
+def covered(box: Box, by: Box) -> float:
+    """The part of a box that another one covers, 0 to 1."""
     width = min(box.x + box.width, by.x + by.width) - max(box.x, by.x)
     height = min(box.y + box.height, by.y + by.height) - max(box.y, by.y)
     return max(0, width) * max(0, height) / box.area

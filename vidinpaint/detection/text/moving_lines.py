@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 import numpy as np
 
+from vidinpaint.core.ranges import Range, by_time
 from vidinpaint.core.window import Box
 from vidinpaint.detection.detection import Detection, trimmed
 from vidinpaint.detection.footage import Footage
@@ -11,11 +12,13 @@ from vidinpaint.detection.text.gathering import gather
 from vidinpaint.detection.text.glyph_network import GlyphNetwork
 from vidinpaint.detection.text.glyphs import glyphs_of
 from vidinpaint.detection.text.looks import INSIDE, SURROUNDINGS, Look
-from vidinpaint.detection.text.moving import Chain
+from vidinpaint.detection.text.moving import Chain, covered
 from vidinpaint.detection.text.samples import Track
 from vidinpaint.detection.text.timing import visible
 
-SHOWN = 0.4  # visibility from which a line that is inside the frame is shown
+SHOWN = 0.4  # visibility from which a frame tells the mask of a line
+FAINT = 0.1  # visibility from which a line goes on: white letters pass a bright ground with a sixth of their contrast
+GLIMPSE = 0.7  # of the box of a line in one frame, which that of a moving one covers if they are the same
 WHOLE = 0.95  # part of a line inside the frame, from which its visibility says whether it is shown
 
 
@@ -36,6 +39,16 @@ def moving_lines(footage: Footage, chains: list[Chain], network: GlyphNetwork) -
     return found
 
 
+def without_moving(tracks: list[Track], chains: list[Chain], footage: Footage) -> list[Track]:
+    """Those that are more than glimpses of lines that move, of which one may be where another one was before."""
+    during = by_time(chains, lambda chain: _passage(chain, footage))
+
+    def is_glimpse(frame: int, box: Box) -> bool:
+        return any(covered(box, chain.box_in(frame)) >= GLIMPSE for chain in during(frame, frame + 1))
+
+    return [track for track in tracks if not all(is_glimpse(*found) for found in track.boxes.items())]
+
+
 def _looks_along(footage: Footage, chains: list[Chain]) -> Iterator[tuple[Chain, Look]]:
     """Looks that move with the lines; where they leave the frame, its edge is repeated."""
     wanted = [_wanted(chain, footage) for chain in chains]
@@ -46,21 +59,24 @@ def _looks_along(footage: Footage, chains: list[Chain]) -> Iterator[tuple[Chain,
 def _wanted(chain: Chain, footage: Footage) -> list[int]:
     """Every frame in which the line would be inside the frame at least partly, thinned where it was seen."""
     first, last = chain.places[0][0], chain.places[-1][0]
-    start, stop = first, last
+    start, stop = _passage(chain, footage)
+    inside = np.linspace(first, last, min(INSIDE, last - first + 1)).round().astype(int)
+    return sorted({*range(start, first), *map(int, inside), *range(last + 1, stop)})
+
+
+def _passage(chain: Chain, footage: Footage) -> Range:
+    """The frames in which the line would be inside the frame at least partly."""
+    start, stop = chain.frames()
     while start > 0 and _inside(chain, start - 1, footage) > 0:
         start -= 1
-    while stop + 1 < len(footage) and _inside(chain, stop + 1, footage) > 0:
+    while stop < len(footage) and _inside(chain, stop, footage) > 0:
         stop += 1
-    inside = np.linspace(first, last, min(INSIDE, last - first + 1)).round().astype(int)
-    return sorted({*range(start, first), *map(int, inside), *range(last + 1, stop + 1)})
+    return start, stop
 
 
 def _inside(chain: Chain, frame: int, footage: Footage) -> float:
     """The part of the line that is inside the frame, 0 to 1."""
-    (x, y), box = chain.box_at(frame), chain.places[0][1]
-    width = min(x + box.width, footage.width) - max(x, 0)
-    height = min(y + box.height, footage.height) - max(y, 0)
-    return max(0, width) * max(0, height) / box.area
+    return covered(chain.box_in(frame), Box(0, 0, footage.width, footage.height))
 
 
 def _seen(grey: np.ndarray, chain: Chain, frame: int) -> np.ndarray:
@@ -92,7 +108,7 @@ def _shown(chain: Chain, look: Look, visibility: np.ndarray, footage: Footage) -
     seen = dict(zip(map(int, look.frames), map(float, visibility)))
 
     def there(frame: int) -> bool:
-        return frame in seen and (seen[frame] > SHOWN or _inside(chain, frame, footage) < WHOLE)
+        return frame in seen and (seen[frame] > FAINT or _inside(chain, frame, footage) < WHOLE)
 
     while there(first - 1):
         first -= 1

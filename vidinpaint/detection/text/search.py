@@ -18,13 +18,14 @@ from vidinpaint.detection.text.animated.every_frame import in_every_frame
 from vidinpaint.detection.text.animated.single_frames import SingleFrames
 from vidinpaint.detection.text.captions import TURN, closely, hiding_words, overlooked, takes_turns
 from vidinpaint.detection.text.comparisons import Comparisons
+from vidinpaint.detection.text.credits.find import with_credits
 from vidinpaint.detection.text.glyph_network import GlyphNetwork
 from vidinpaint.detection.text.glyphs import glyphs_of
 from vidinpaint.detection.text.known_marks import without_marks
 from vidinpaint.detection.text.linking import SAME, Linker, share
 from vidinpaint.detection.text.looks import Look, looks_at
 from vidinpaint.detection.text.moving import Chain, MovingLinker, overlays, passes
-from vidinpaint.detection.text.moving_lines import moving_lines
+from vidinpaint.detection.text.moving_lines import moving_lines, without_moving
 from vidinpaint.detection.text.overlay import (
     FADING,
     PlaceOf,
@@ -94,6 +95,8 @@ def _level_text(
     passed = {track for track in still if any(passes(chain, track) for chain in moving(*track.frames()))}
     slow = [track for track in still if track in passed and len(track.found) > 1]  # words move evenly as a line zooms
     still = [track for track in still if track not in passed and not _is_chance(track, footage)]
+    chains = with_credits(footage, chains, search)
+    still, slow = (without_moving(tracks, chains, footage) for tracks in (still, slow))
     captions, others, restless = _resting_lines(footage, still, search, partial(place_in, footage), scene, read)
     bands, chains = with_tickers(footage, chains)
     others += [*bands, *moving_lines(footage, chains, search.network)]

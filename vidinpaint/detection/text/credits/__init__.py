@@ -1,0 +1,1 @@
+"""Rolling credits: many lines that move up or down as one sheet."""

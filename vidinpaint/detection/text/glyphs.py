@@ -43,12 +43,14 @@ class Glyphs:
     strokes     bool (h, w): the strokes alone
     background  bool (h, w): what is around and between them, without other lines
     statistics  of each pixel
+    recognised  whether the network has taken the strokes for text
     """
 
     mask: np.ndarray
     strokes: np.ndarray
     background: np.ndarray
     statistics: LineStatistics
+    recognised: bool
 
     def beside(self, height: int) -> np.ndarray:
         """bool (h, w): the background that even a small sign would hold; height: of the line's box, in pixels."""
@@ -85,15 +87,16 @@ def glyphs_of(
     text |= dilate(text, OUTLINE) & ~dilate(as_mark < SURE, 1, "square")  # a gap in the outline, as at the tail of a j
     text |= _overlooked(text, as_mark, _covered(shape, look.box, [core(own)], 0))
     shaded = np.zeros(shape, bool) if shade is None else _covered(shape, look.box, [shade.box], 0)
+    recognised = bool(text[strokes].mean() >= MOST)
     if shade is not None and _is_box(shade, shaded & usable, strokes, own_opinion, as_mark):
         text = strokes | shaded
-    elif text[strokes].mean() < MOST:
+    elif not recognised:
         text = surrounded(strokes, statistics, usable, height) | (inside & usable & statistics.appeared)
         growth += height >= LARGE
     mask = dilate(text, growth, "disc")
     mask |= strokes & without_pinholes(mask, (PINHOLE * height) ** 2)
     mask = closed(mask, SLIT)
-    return Glyphs(mask, strokes, usable & ~mask, statistics)
+    return Glyphs(mask, strokes, usable & ~mask, statistics, recognised)
 
 
 def _likely(probability: np.ndarray) -> np.ndarray:

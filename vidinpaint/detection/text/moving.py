@@ -9,6 +9,7 @@ import numpy as np
 
 from vidinpaint.core.ranges import Range, by_time
 from vidinpaint.core.window import Box
+from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.text.linking import SAME, TALLER, rows, share
 from vidinpaint.detection.text.planes import high_frequencies
 from vidinpaint.detection.text.probability_map import Found
@@ -38,13 +39,15 @@ class Chain:
     places      (frame, box) in the sampled frames that show it
     confidence  of the detector
     along       how well the background follows the motion, a correlation for each step that tells
-    shared      velocity of a line beside it that was seen longer. Default: None, it has been seen long enough itself
+    shared      its velocity, if that is known otherwise, as from a line beside it. Default: None, the places tell it
+    guessed     whether it is only a gap between other lines, where the detector found nothing. Default: False
     """
 
     places: list[tuple[int, Box]]
     confidence: float
     along: list[float] = field(default_factory=list)
     shared: tuple[float, float] | None = None
+    guessed: bool = False
 
     @property
     def velocity(self) -> tuple[float, float]:
@@ -81,6 +84,16 @@ class Chain:
         self.places = [(at, Box(old.x + by_x, old.y + by_y, box.width, box.height)) for at, old in self.places]
 
     @property
+    def is_sideways(self) -> bool:
+        """Whether it moves more to the left or right than up or down."""
+        return abs(self.velocity[0]) > abs(self.velocity[1])
+
+    @property
+    def moves_with_scene(self) -> bool:
+        """Whether the background follows its motion."""
+        return bool(self.along) and float(np.median(self.along)) > ALONG
+
+    @property
     def is_overlay(self) -> bool:
         """Whether it moves evenly along one axis, and not with the scene."""
         x, y = self.velocity
@@ -92,7 +105,7 @@ class Chain:
             max(abs(self.box_at(at)[0] - box.x), abs(self.box_at(at)[1] - box.y)) <= EVEN for at, box in self.places
         )
         straight = min(abs(x), abs(y)) * (self.places[-1][0] - self.places[0][0]) <= EVEN
-        return even and straight and not (self.along and float(np.median(self.along)) > ALONG)
+        return even and straight and not self.moves_with_scene
 
 
 class MovingLinker:
@@ -160,6 +173,21 @@ def passes(chain: Chain, track: Track) -> bool:
     return any(track.first <= frame <= track.last and share(box, track.box) >= SAME for frame, box in chain.places)
 
 
+def passage(chain: Chain, footage: Footage) -> Range:
+    """The frames in which the line would be inside the frame at least partly."""
+    start, stop = chain.frames()
+    while start > 0 and part_inside(chain, start - 1, footage) > 0:
+        start -= 1
+    while stop < len(footage) and part_inside(chain, stop, footage) > 0:
+        stop += 1
+    return start, stop
+
+
+def part_inside(chain: Chain, frame: int, footage: Footage) -> float:
+    """The part of the line that is inside the frame, 0 to 1."""
+    return covered(chain.box_in(frame), Box(0, 0, footage.width, footage.height))
+
+
 def _moves_with(chain: Chain, other: Chain) -> bool:
     """Whether a line is in the row of another one, which moves along it, at the same time and speed."""
     (first, box), (_, row) = chain.places[0], other.places[0]
@@ -167,7 +195,7 @@ def _moves_with(chain: Chain, other: Chain) -> bool:
     level = abs(box.y + box.height / 2 - row.y - row.height / 2) < 0.3 * row.height
     together = other.places[0][0] <= first <= other.places[-1][0]
     as_fast = all(abs(place.x - box.x - x * (frame - first)) <= EVEN for frame, place in chain.places)
-    return level and together and as_fast and abs(x) > abs(other.velocity[1])
+    return level and together and as_fast and other.is_sideways
 
 
 def _displacement(look: np.ndarray, box: Box, grey: np.ndarray) -> tuple[int, int] | None:

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 import numpy as np
 
-from vidinpaint.core.ranges import Range, by_time
+from vidinpaint.core.ranges import by_time
 from vidinpaint.core.window import Box
 from vidinpaint.detection.detection import Detection, trimmed
 from vidinpaint.detection.footage import Footage
@@ -12,7 +12,7 @@ from vidinpaint.detection.text.gathering import gather
 from vidinpaint.detection.text.glyph_network import GlyphNetwork
 from vidinpaint.detection.text.glyphs import glyphs_of
 from vidinpaint.detection.text.looks import INSIDE, SURROUNDINGS, Look
-from vidinpaint.detection.text.moving import Chain, covered
+from vidinpaint.detection.text.moving import Chain, covered, part_inside, passage
 from vidinpaint.detection.text.samples import Track
 from vidinpaint.detection.text.timing import visible
 
@@ -29,7 +29,7 @@ def moving_lines(footage: Footage, chains: list[Chain], network: GlyphNetwork) -
         visibility = visible(look)
         start, stop = _shown(chain, look, visibility, footage)
         glyphs = glyphs_of(look, _where_whole(chain, look, visibility, footage), start, stop, [], network)
-        if glyphs is None:
+        if glyphs is None or (chain.guessed and not glyphs.recognised):
             continue
         box, mask = trimmed(look.box, glyphs.mask)
         left, top = box.x - chain.places[0][1].x, box.y - chain.places[0][1].y
@@ -41,7 +41,7 @@ def moving_lines(footage: Footage, chains: list[Chain], network: GlyphNetwork) -
 
 def without_moving(tracks: list[Track], chains: list[Chain], footage: Footage) -> list[Track]:
     """Those that are more than glimpses of lines that move, of which one may be where another one was before."""
-    during = by_time(chains, lambda chain: _passage(chain, footage))
+    during = by_time(chains, lambda chain: passage(chain, footage))
 
     def is_glimpse(frame: int, box: Box) -> bool:
         return any(covered(box, chain.box_in(frame)) >= GLIMPSE for chain in during(frame, frame + 1))
@@ -59,24 +59,9 @@ def _looks_along(footage: Footage, chains: list[Chain]) -> Iterator[tuple[Chain,
 def _wanted(chain: Chain, footage: Footage) -> list[int]:
     """Every frame in which the line would be inside the frame at least partly, thinned where it was seen."""
     first, last = chain.places[0][0], chain.places[-1][0]
-    start, stop = _passage(chain, footage)
+    start, stop = passage(chain, footage)
     inside = np.linspace(first, last, min(INSIDE, last - first + 1)).round().astype(int)
     return sorted({*range(start, first), *map(int, inside), *range(last + 1, stop)})
-
-
-def _passage(chain: Chain, footage: Footage) -> Range:
-    """The frames in which the line would be inside the frame at least partly."""
-    start, stop = chain.frames()
-    while start > 0 and _inside(chain, start - 1, footage) > 0:
-        start -= 1
-    while stop < len(footage) and _inside(chain, stop, footage) > 0:
-        stop += 1
-    return start, stop
-
-
-def _inside(chain: Chain, frame: int, footage: Footage) -> float:
-    """The part of the line that is inside the frame, 0 to 1."""
-    return covered(chain.box_in(frame), Box(0, 0, footage.width, footage.height))
 
 
 def _seen(grey: np.ndarray, chain: Chain, frame: int) -> np.ndarray:
@@ -97,7 +82,7 @@ def _look(chain: Chain, frames: list[int], grey: np.ndarray) -> Look:
 
 def _where_whole(chain: Chain, look: Look, visibility: np.ndarray, footage: Footage) -> np.ndarray:
     """The visibility in the frames that show most of a line, else 0: the end that leaves first needs a mask, too."""
-    inside = np.array([_inside(chain, frame, footage) for frame in look.frames.tolist()])
+    inside = np.array([part_inside(chain, frame, footage) for frame in look.frames.tolist()])
     seen = visibility * (inside >= inside.max())
     return np.asarray(seen / max(min(1.0, seen.max()), SHOWN), np.float32)
 
@@ -108,7 +93,7 @@ def _shown(chain: Chain, look: Look, visibility: np.ndarray, footage: Footage) -
     seen = dict(zip(map(int, look.frames), map(float, visibility)))
 
     def there(frame: int) -> bool:
-        return frame in seen and (seen[frame] > FAINT or _inside(chain, frame, footage) < WHOLE)
+        return frame in seen and (seen[frame] > FAINT or part_inside(chain, frame, footage) < WHOLE)
 
     while there(first - 1):
         first -= 1

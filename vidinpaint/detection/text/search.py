@@ -17,6 +17,7 @@ from vidinpaint.detection.text.animated.edges import LetterEdges
 from vidinpaint.detection.text.animated.every_frame import in_every_frame
 from vidinpaint.detection.text.animated.single_frames import SingleFrames
 from vidinpaint.detection.text.captions import TURN, closely, hiding_words, overlooked, takes_turns
+from vidinpaint.detection.text.comments import with_comments
 from vidinpaint.detection.text.comparisons import Comparisons
 from vidinpaint.detection.text.credits.find import with_credits
 from vidinpaint.detection.text.glyph_network import GlyphNetwork
@@ -71,6 +72,7 @@ def find_text(
     """
     search = SingleFrames(level_lines(find), lambda line: _counts(line, footage, only, without), GlyphNetwork())
     still, chains, stays = _follow(footage, find, search.counts)
+    chains = with_comments(footage, overlays(chains, still), chains)
     lines = _level_text(footage, still, chains, search, scene, read)
     for view in views_of(footage, stays):
         lines += _slanted_text(footage, view, search, scene, read)
@@ -155,7 +157,7 @@ def _without(tracks: list[Track], lines: list[Detection]) -> list[Track]:
 def _follow(
     footage: Footage, find_all: FindLines, counts: Callable[[Found], bool]
 ) -> tuple[list[Track], list[Chain], list[Stay]]:
-    """The level lines that stay at their place, those that move over the footage, and the slanted ones that stay."""
+    """The level lines that stay at their place, those that may move, and the slanted ones that stay."""
     find = level_lines(find_all)
     at_hand: dict[int, np.ndarray] = {}
 
@@ -192,7 +194,7 @@ def _follow(
             lines[frame] += filter(counts, closely(find, read(frame), places[frame]))
         looked |= places.keys()
     still = linked()
-    return still, overlays(moving.chains, still), stays_among(every)
+    return still, moving.chains, stays_among(every)
 
 
 def _with_related(found: list[Detection], unsure: list[Detection]) -> list[Detection]:

@@ -70,5 +70,4 @@ def _spread(first: float, last: float, count: int) -> list[int]:
 
 def _holds(line: Chain, followed: Chain) -> bool:
     frame, box = followed.places[0]
-    is_vertical = abs(followed.velocity[1]) > abs(followed.velocity[0])
-    return is_vertical and share(line.box_in(frame), box) >= SAME
+    return not followed.is_sideways and share(line.box_in(frame), box) >= SAME

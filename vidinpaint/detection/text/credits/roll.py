@@ -54,7 +54,7 @@ def rolls_among(chains: list[Chain], height: int) -> list[Roll]:
     """height: of the frame."""
     groups: list[list[Chain]] = []
     for chain in sorted(chains, key=Chain.frames):
-        if abs(chain.velocity[1]) > abs(chain.velocity[0]):
+        if not chain.is_sideways:
             group = next((group for group in groups if _follows(chain, group[-1], height)), None)
             if group is None:
                 groups.append(group := [])

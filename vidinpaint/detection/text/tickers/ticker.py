@@ -47,7 +47,7 @@ class Ticker:
                 frame = int(np.clip((width - left - end) / (2 * speed), first, stop - 1))  # most in the middle
                 gap = Box(round(end + speed * frame), row.y, round(left - end) + 1, row.height)
                 box = gap.expanded(row.height, 0, width, row.y + row.height)  # with letters that tell the style
-                yield Chain([(frame, box)], self.chains[0].confidence, shared=(speed, 0.0))
+                yield Chain([(frame, box)], self.chains[0].confidence, shared=(speed, 0.0), guessed=True)
             end = max(end, right)
 
 
@@ -55,7 +55,7 @@ def tickers_among(chains: list[Chain]) -> list[Ticker]:
     """All lines that move sideways, as tickers; one may have a single part."""
     groups: list[list[Chain]] = []
     for chain in sorted(chains, key=Chain.frames):
-        if abs(chain.velocity[0]) > abs(chain.velocity[1]):
+        if chain.is_sideways:
             group = next((group for group in groups if any(_follows(chain, one) for one in group[-RECENT:])), None)
             if group is None:
                 groups.append([chain])

@@ -49,6 +49,27 @@ def test_only_the_result_is_alive_beside_the_encoder(
     assert alive == [[False, False]] * 2
 
 
+def test_what_a_retry_would_need_is_freed_before_the_result_is_put_together(
+    monkeypatch: pytest.MonkeyPatch, clip: Path, tmp_path: Path
+) -> None:
+    flows: list[weakref.ref[Any]] = []
+    alive, compute, merge = [], WindowRun._compute_crops, WindowRun._merge
+
+    def watched_compute(run: WindowRun, values: Any) -> Any:
+        crops, check = compute(run, values)
+        flows.append(weakref.ref(crops[0]["flow"]))
+        return crops, check
+
+    def watched_merge(*arguments: Any) -> Any:
+        alive.append(flows[-1]() is not None)
+        return merge(*arguments)
+
+    monkeypatch.setattr(WindowRun, "_compute_crops", watched_compute)
+    monkeypatch.setattr(WindowRun, "_merge", watched_merge)
+    vidinpaint.inpaint(clip, "30,20,12,12", tmp_path / "out.mp4", runner="serial")
+    assert alive == [False]
+
+
 @pytest.mark.parametrize(("kept", "decoded"), [(0, 6), (6, 6), (8, 10), (12, 10)])
 def test_frames_that_a_reader_has_kept_are_not_decoded_again(
     monkeypatch: pytest.MonkeyPatch, clip: Path, kept: int, decoded: int

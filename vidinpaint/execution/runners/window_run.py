@@ -95,6 +95,7 @@ class WindowRun:
             for crop, computed in zip(window.crops, crops):
                 write_debug_images(self.debug, window, crop, computed)
         canvases: list[Canvas] = [crop[FINISHED] for crop in crops]
+        crops = [{name: crop[name] for name in self._merged} for crop in crops]  # frees what a retry would have needed
         for crop, canvas in zip(window.crops, canvases):
             masked = values[MASK][window.owned][:, *crop.slices]
             counts = np.bincount(repeated(canvas.source, window.block, crop.height, crop.width)[masked]).tolist()

@@ -15,7 +15,8 @@ from vidinpaint.detection.text.samples import Track
 from vidinpaint.detection.text.slanted.slant import Slant
 
 UPRIGHT = 2.5  # degrees by which the detector's angle of a column is wrong; columns are turned without blur
-AROUND = 2.5  # heights of a line on every side: background, and room for a panel
+ABOVE = 2.5  # heights of a line above and below it: background, and room for a panel
+BESIDE = 6.0  # the same at its ends, where the detector may have missed words while they were slanted
 TOUCHED = 0.25  # part of a pixel of the frame, from which a turned mask holds it
 
 
@@ -40,10 +41,10 @@ class View:
         degrees = float(np.average([one.degrees for one in slants], weights=[one.length**2 for one in slants]))
         turn = cv2.getRotationMatrix2D((0, 0), 90 if abs(degrees - 90) < UPRIGHT else degrees, 1)
         block = _around(np.concatenate([one.corners() for one in slants]), turn)
-        margin = math.ceil(AROUND * max(one.height for one in slants))
-        turn[:, 2] = margin - block.x, margin - block.y
-        lines = Box(margin, margin, block.width, block.height)
-        return cls(start, stop, block.width + 2 * margin, block.height + 2 * margin, turn, lines)
+        left, top = (math.ceil(heights * max(one.height for one in slants)) for heights in (BESIDE, ABOVE))
+        turn[:, 2] = left - block.x, top - block.y
+        lines = Box(left, top, block.width, block.height)
+        return cls(start, stop, block.width + 2 * left, block.height + 2 * top, turn, lines)
 
     def footage(self, whole: Footage) -> Footage:
         """What it shows of a clip; beyond the frame, its edge is repeated."""

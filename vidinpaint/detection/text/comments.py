@@ -27,7 +27,7 @@ def with_comments(footage: Footage, chains: list[Chain], found: list[Chain]) -> 
     doubtful = {
         chain: float(np.median([other.velocity[0] for other in others]))
         for chain in found
-        if _are_comments(others := flying(*chain.frames())) and _may_fly(chain) and not _is_among(chain, others)
+        if _are_comments(others := flying(*chain.frames())) and _may_fly(chain, others)
     }
     measured = _measured(footage, doubtful) if doubtful else {}
     return [*(chain for chain in chains if chain not in measured), *_distinct(list(measured.values()), footage)]
@@ -39,9 +39,11 @@ def _are_comments(chains: list[Chain]) -> bool:
     return any(box.y >= core(other).y + core(other).height for box in boxes for other in boxes)
 
 
-def _may_fly(chain: Chain) -> bool:
+def _may_fly(chain: Chain, followed: list[Chain]) -> bool:
+    """Also a line that was followed: from a few places, its speed is so rough that it would drift out of its mask."""
     box = chain.places[0][1]
-    return box.width >= box.height and not chain.moves_with_scene
+    is_new = box.width >= box.height and not chain.moves_with_scene and not _is_among(chain, followed)
+    return is_new or chain in followed
 
 
 def _is_among(chain: Chain, others: list[Chain]) -> bool:
@@ -58,7 +60,9 @@ def _measured(footage: Footage, usual: dict[Chain, float]) -> dict[Chain, Chain]
         chain, (frame, box) = chains[line], places[line]
         speed = speed_of(rows, np.array(wanted[line]) - frame, box.moved(0, -box.y), usual[chain] * FASTER)
         if speed is not None:
-            measured[chain] = Chain([(frame, box)], chain.confidence, shared=(speed, 0.0))
+            measured[chain] = Chain(
+                chain.places if chain.is_overlay else [(frame, box)], chain.confidence, shared=(speed, 0.0)
+            )
     return measured
 
 
@@ -83,9 +87,9 @@ def speed_of(rows: np.ndarray, steps: np.ndarray, box: Box, speeds: np.ndarray) 
 
 
 def _distinct(chains: list[Chain], footage: Footage) -> list[Chain]:
-    """One for each line, which has been found in several frames: the widest."""
+    """One for each line, which has been found in several frames: what was followed longest, or else the widest."""
     during, kept = by_time(chains, lambda chain: passage(chain, footage)), {}
-    for chain in sorted(chains, key=lambda chain: -chain.places[0][1].width):
+    for chain in sorted(chains, key=lambda chain: (-len(chain.places), -chain.places[0][1].width)):
         if not _is_among(chain, [other for other in during(*chain.frames()) if other in kept]):
             kept[chain] = None
     return list(kept)

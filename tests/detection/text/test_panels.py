@@ -139,6 +139,25 @@ def test_the_search_for_text_covers_a_name_on_a_coloured_panel() -> None:
     assert left(panel, Text().detect(footage(frames))) == 0
 
 
+def test_the_box_of_a_line_amid_others_goes_with_theirs() -> None:
+    shape = area(Box(90, 40, 140, 30), Box(110, 66, 100, 30), Box(70, 92, 180, 30))
+    shown = np.stack([shape & (5 <= t < 35) for t in range(40)])
+    frames = painted(background(40, 1), lambda t: shown[t])
+    for words, x, y in ("Try it for a", 102, 62), ("week and", 118, 87), ("see what comes", 82, 113):
+        frames = blend(frames, text_layer(words, x, y, 0), lambda t: 5 <= t < 35)
+    found = Text().detect(footage(frames))
+    assert left(shown, found) == 0
+    assert draw(found, 0, *shown.shape).sum() < 1.4 * shown.sum()
+
+
+def test_two_emoji_go_with_the_caption_that_they_have_pushed_out_of_the_middle() -> None:
+    emoji = area(Box(190, 132, 20, 20), Box(215, 132, 20, 20))
+    shown = np.stack([emoji & (6 <= t < 34) for t in range(40)])
+    frames = painted(background(40, 0), lambda t: shown[t], colour=(170, 100, 0))
+    frames = blend(frames, text_layer("wait for it", 102, 150, 2), lambda t: 6 <= t < 34)
+    assert left(shown, Text().detect(footage(frames))) == 0
+
+
 def test_a_panel_stays_or_goes_by_what_its_line_says() -> None:
     panel = np.stack([area(BAR) & (5 <= t < 35) for t in range(40)])
     clip = footage(blend(painted(background(40, 0), lambda t: panel[t]), NAME, lambda t: 9 <= t < 31))

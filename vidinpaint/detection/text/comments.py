@@ -88,7 +88,8 @@ def speed_of(rows: np.ndarray, steps: np.ndarray, box: Box, speeds: np.ndarray) 
 
 def _distinct(chains: list[Chain], footage: Footage) -> list[Chain]:
     """One for each line, which has been found in several frames: what was followed longest, or else the widest."""
-    during, kept = by_time(chains, lambda chain: passage(chain, footage)), {}
+    during = by_time(chains, lambda chain: passage(chain, footage))
+    kept: dict[Chain, None] = {}  # a set in order
     for chain in sorted(chains, key=lambda chain: (-len(chain.places), -chain.places[0][1].width)):
         if not _is_among(chain, [other for other in during(*chain.frames()) if other in kept]):
             kept[chain] = None

@@ -16,6 +16,7 @@ from vidinpaint.detection.text.animated.uncovered import uncovered_letters
 from vidinpaint.detection.text.glow import with_glow
 from vidinpaint.detection.text.panels.find import OnPanel, on_panel, own_panels
 from vidinpaint.detection.text.panels.ornaments import ornaments
+from vidinpaint.detection.text.panels.paragraphs import with_paragraphs
 
 
 def in_every_frame(
@@ -31,6 +32,7 @@ def in_every_frame(
     panels = dict(own_panels(footage, on_panels, captions))
     highlighted = [caption for caption in highlighted if caption not in panels]
     captions = [replace(one, line=panels[one].at_rest) if one in panels else one for one in captions]
+    captions = with_paragraphs(footage, captions, list(panels))
     titles = [replace(title, line=with_glow(title.line, picture)) for title, picture in _in_middle(footage, titles)]
     lines = [caption.line for caption in captions]
     ends = [*entrances_and_exits(footage, captions), *(end for one in panels.values() for end in one.on_its_way)]

@@ -1,4 +1,4 @@
-"""`ornaments`: the emblems, portraits and rules beside a name, which come and go with it.
+"""`ornaments`: the emblems, portraits and rules beside a name, and the emoji of a caption, which come and go with it.
 
 They have any shape and colour. But they do not change while the name is shown, and are gone before and after.
 """
@@ -14,7 +14,6 @@ from vidinpaint.detection.detection import Detection, draw, trimmed
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.text.animated.caption import Caption
 from vidinpaint.detection.text.gathering import gather
-from vidinpaint.detection.text.overlay import is_centred
 from vidinpaint.numerics.channels import channel_max
 from vidinpaint.numerics.morphology import closed, dilate, parts_at, without_pinholes
 
@@ -23,14 +22,16 @@ AWAY = 0.15  # seconds before and after it, at which nothing of it is left
 WHILE = 0.25, 0.37, 0.5, 0.63, 0.75  # of its time, at which it is looked at
 STEADY, DIFFERENT = 14, 28  # of 255, by which an ornament changes at most, and differs at least from what it hides
 REACH = 5.0, 2.5  # heights of a line beside its mask, and above and below it, within which an ornament ends
-GAP = 0.4  # heights of a line between its mask and an ornament, and within one
+GAP = 0.4  # heights of a line between its mask and an ornament, and between two
 LEAST = 0.02  # squares of that height, of what is not masked yet
 SHARP = 0.5  # of its outline; plain parts of a scene that are the same by chance have none
+ASIDE = 0.35  # heights of a line, by which the detector's middle of it is wrong
+LOW = 2 / 3  # of the frame's height, below which subtitles are
 SOFT = 3  # pixels around an ornament that it tints
 
 
 def ornaments(footage: Footage, captions: list[Caption], ends: list[Detection]) -> list[Detection]:
-    """Of the captions that are not centred, as subtitles are. ends: where captions are before and after their time."""
+    """Of the captions that are no plain subtitles. ends: where captions are before and after their time."""
     near, masked = by_time(ends, Detection.frames), by_time([one.line for one in captions], Detection.frames)
     away = max(1, footage.frames_in(AWAY))
     timed = [(one, _whole_time(one.line, near(one.line.start - 1, one.line.stop + 1))) for one in captions]
@@ -59,7 +60,12 @@ def _may_have_some(caption: Caption, time: Range, away: int, footage: Footage) -
     is_shot = footage.has_cut(before, line.start + 1) and footage.has_cut(line.stop - 1, after)
     tells = before >= 0 and after <= len(footage) and not is_shot
     is_long = line.stop - line.start >= max(footage.frames_in(SHORTEST), 2 * len(WHILE))
-    return tells and is_long and not is_centred(caption.box, footage)
+    return tells and is_long and not _is_plain_subtitle(caption.box, footage)
+
+
+def _is_plain_subtitle(line: Box, footage: Footage) -> bool:
+    """Whether it is low and exactly in the middle; an emoji at its end would have pushed it aside."""
+    return abs(line.x + (line.width - footage.width) / 2) < ASIDE * line.height and line.y > LOW * footage.height
 
 
 def _while_shown(line: Detection) -> list[int]:
@@ -78,7 +84,7 @@ def _beside(parts: np.ndarray, known: np.ndarray, height: int) -> np.ndarray:
     """
     own, gap = _comes_and_goes(parts) & ~known, round(GAP * height)
     own = _with_outlines(own, parts[len(parts) // 2], LEAST * height**2)
-    own = parts_at(own & dilate(known, gap), own)
+    own &= parts_at(own & dilate(known, gap), dilate(own, gap // 2))
     whole = without_pinholes(closed(own | known, np.ones((gap | 1, gap | 1), np.uint8)), height**2)
     return dilate(parts_at(own, whole & ~known), SOFT)
 

@@ -24,7 +24,7 @@ def panel_behind(line: Box, others: list[Box], picture: np.ndarray, at_edge: boo
     band, text, colour = picture[seen.slices], core(line, MARGIN).within(seen), colour_behind(line, picture)
     rows, columns = text.slices
     along = _clearness(band[:, columns], colour, rows).mean(1)
-    near = [core(other, MARGIN).within(seen) for other in others if _is_near(other, line)]
+    near = [core(other, MARGIN).within(seen) for other in others if is_near(other, line)]
     top = _side(along, rows.start, -1, [other.y + other.height for other in near])
     bottom = _side(along, rows.stop, 1, [other.y for other in near])
     if at_edge:
@@ -51,7 +51,8 @@ def _clearness(picture: np.ndarray, colour: np.ndarray, text: slice) -> np.ndarr
     return TEXTURE + found
 
 
-def _is_near(other: Box, line: Box) -> bool:
+def is_near(other: Box, line: Box) -> bool:
+    """Whether two lines are so close above one another that they may share a panel."""
     apart = abs(other.y + other.height / 2 - line.y - line.height / 2)
     return other.x < line.x + line.width and line.x < other.x + other.width and apart < CLOSE * line.height
 

@@ -1,5 +1,7 @@
 """Rolling credits move as one sheet, on which lines are found that no single frame gave away."""
 
+from dataclasses import replace
+
 import numpy as np
 
 from tests.detection.text.subtitles import HEIGHT, background, footage
@@ -58,5 +60,7 @@ def test_two_lines_that_pass_one_place_are_no_line_that_rests_there() -> None:
         box = Box(x, 100, 100, 20)
         return Track(box, 0, 30, 0.9, -1, FRAMES, (0, 30), boxes={0: box, 30: box})
 
-    passed, beside = track(80), track(200)
-    assert without_moving([passed, beside], [line(100), line(160, 10)], footage(background(FRAMES, 1))) == [beside]
+    passed, beside, clip = track(80), track(200), footage(background(FRAMES, 1))
+    alone = [line(100), line(160, 10)]
+    assert without_moving([passed, beside], [replace(one, shared=(0, SPEED)) for one in alone], clip) == [beside]
+    assert without_moving([passed, beside], alone, clip) == [passed, beside]

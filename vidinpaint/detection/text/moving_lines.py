@@ -40,8 +40,11 @@ def moving_lines(footage: Footage, chains: list[Chain], network: GlyphNetwork) -
 
 
 def without_moving(tracks: list[Track], chains: list[Chain], footage: Footage) -> list[Track]:
-    """Those that are more than glimpses of lines that move, of which one may be where another one was before."""
-    during = by_time(chains, lambda chain: passage(chain, footage))
+    """Those that are more than glimpses of lines that move, of which one may be where another one was before.
+
+    A line that moves by itself does not count: it may be a caption that grows by even steps, or a title that zooms.
+    """
+    during = by_time([chain for chain in chains if chain.shared], lambda chain: passage(chain, footage))
 
     def is_glimpse(frame: int, box: Box) -> bool:
         return any(covered(box, chain.box_in(frame)) >= GLIMPSE for chain in during(frame, frame + 1))

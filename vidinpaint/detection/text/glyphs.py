@@ -32,6 +32,7 @@ SLIT = np.ones((3, 3), np.uint8)  # narrower gaps have no chroma of their own, a
 OUTLINE = 3  # pixels
 AS_MARK = 0.25  # weight of the network for mattes, which rejects what only looks like a part of the line
 BESIDE = 1 / 8  # heights of a line: the least margin around the letters of a sign
+SMEARED = 16.0  # grey levels of deviation in strokes; measured: below 2 in captions, 26 and more in a passing banner
 SLACK = 0.15  # by which a line may exceed its box, in heights of the box
 
 
@@ -51,6 +52,12 @@ class Glyphs:
     background: np.ndarray
     statistics: LineStatistics
     recognised: bool
+
+    @property
+    def is_smear(self) -> bool:
+        """Whether the strokes are only what the median has left of letters that pass by."""
+        deviation = self.statistics.deviation
+        return not self.recognised and deviation is not None and bool(np.median(deviation[self.strokes]) > SMEARED)
 
     def beside(self, height: int) -> np.ndarray:
         """bool (h, w): the background that even a small sign would hold; height: of the line's box, in pixels."""

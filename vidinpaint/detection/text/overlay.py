@@ -87,6 +87,8 @@ def is_overlay(
         return False
     if place.subtitle and not place.page:
         return True
+    if glyphs.is_smear:
+        return False
     is_title = place.centred and not place.page
     if is_title and _is_in_front(glyphs, look.track.box.height):
         return True

@@ -6,7 +6,7 @@ from functools import partial
 
 import numpy as np
 
-from vidinpaint.core.ranges import by_time
+from vidinpaint.core.ranges import Range, by_time
 from vidinpaint.core.window import Box
 from vidinpaint.detection.area import Area
 from vidinpaint.detection.detection import Detection, trimmed
@@ -21,7 +21,7 @@ from vidinpaint.detection.text.comments import with_comments
 from vidinpaint.detection.text.comparisons import Comparisons
 from vidinpaint.detection.text.credits.find import with_credits
 from vidinpaint.detection.text.glyph_network import GlyphNetwork
-from vidinpaint.detection.text.glyphs import glyphs_of
+from vidinpaint.detection.text.glyphs import Glyphs, glyphs_of
 from vidinpaint.detection.text.known_marks import without_marks
 from vidinpaint.detection.text.linking import SAME, Linker, share
 from vidinpaint.detection.text.looks import Look, looks_at
@@ -46,6 +46,7 @@ from vidinpaint.detection.text.short_lines import ShortLines, usual_place
 from vidinpaint.detection.text.slanted.find import views_of
 from vidinpaint.detection.text.slanted.stays import Stay, stays_among
 from vidinpaint.detection.text.slanted.view import View
+from vidinpaint.detection.text.steady_part import steady_part
 from vidinpaint.detection.text.tickers.find import with_tickers
 from vidinpaint.detection.text.timing import timed
 from vidinpaint.detection.text.titles.find import moving_titles
@@ -118,10 +119,10 @@ def _resting_lines(
     activity = Activity(footage, still)
     found, unsure, settled, styles = [], [], [], {}
     for seen, start, stop, visibility in _lines(footage, still, search.find, activity):
-        boxes = [track.box for track in during(start, stop) if share(track.box, seen.track.box) < SAME]
-        shade = shade_of(seen, visibility, start, stop, boxes, footage.shots)
-        look = seen.near(None if shade is None else shade.box)
-        glyphs = glyphs_of(look, visibility, start, stop, boxes, search.network, shade)
+        with_glyphs = partial(_with_glyphs, footage, search.network, visibility, (start, stop), during(start, stop))
+        look, glyphs = with_glyphs(seen)
+        if glyphs and not scene and (box := steady_part(look, glyphs, search.find)):
+            look, glyphs = with_glyphs(replace(seen, track=replace(seen.track, box=box)))
         if glyphs is None:
             continue
         line = Detection("text", start, stop, *trimmed(look.box, glyphs.mask), look.track.confidence)
@@ -142,6 +143,16 @@ def _resting_lines(
         lines = read_lines(footage, [caption.line for caption in captions])
         captions = [replace(caption, line=line) for caption, line in zip(captions, lines)]
     return captions, [in_time(line, near(line)) for line in found if line not in styles], _without(still, settled)
+
+
+def _with_glyphs(
+    footage: Footage, network: GlyphNetwork, visibility: np.ndarray, shown: Range, others: list[Track], seen: Look
+) -> tuple[Look, Glyphs | None]:
+    """What matters of a line, and its pixels there. others: the lines that are shown at the same time."""
+    boxes = [track.box for track in others if share(track.box, seen.track.box) < SAME]
+    shade = shade_of(seen, visibility, *shown, boxes, footage.shots)
+    look = seen.near(None if shade is None else shade.box)
+    return look, glyphs_of(look, visibility, *shown, boxes, network, shade)
 
 
 def _without(tracks: list[Track], lines: list[Detection]) -> list[Track]:

@@ -23,6 +23,7 @@ WHILE = 0.25, 0.37, 0.5, 0.63, 0.75  # of its time, at which it is looked at
 STEADY, DIFFERENT = 14, 28  # of 255, by which an ornament changes at most, and differs at least from what it hides
 REACH = 5.0, 2.5  # heights of a line beside its mask, and above and below it, within which an ornament ends
 GAP = 0.4  # heights of a line between its mask and an ornament, and between two
+SCENE = 0.15  # of the border of that reach: if more of it comes and goes with the line, the whole picture does
 LEAST = 0.02  # squares of that height, of what is not masked yet
 SHARP = 0.5  # of its outline; plain parts of a scene that are the same by chance have none
 ASIDE = 0.35  # heights of a line, by which the detector's middle of it is wrong
@@ -83,6 +84,8 @@ def _beside(parts: np.ndarray, known: np.ndarray, height: int) -> np.ndarray:
     parts  uint8 (n, h, w, 3): a frame before the line, some that show it, and one after it
     """
     own, gap = _comes_and_goes(parts) & ~known, round(GAP * height)
+    if np.concatenate([own[0], own[-1], own[:, 0], own[:, -1]]).mean() > SCENE:
+        return np.zeros_like(own)
     own = _with_outlines(own, parts[len(parts) // 2], LEAST * height**2)
     own &= parts_at(own & dilate(known, gap), dilate(own, gap // 2))
     whole = without_pinholes(closed(own | known, np.ones((gap | 1, gap | 1), np.uint8)), height**2)

@@ -110,6 +110,11 @@ def _continues(left: Box, right: Box) -> bool:
 
 def share(first: Box, second: Box) -> float:
     """The part of the smaller of two boxes that the other one covers, 0 to 1."""
-    width = min(first.x + first.width, second.x + second.width) - max(first.x, second.x)
-    height = min(first.y + first.height, second.y + second.height) - max(first.y, second.y)
-    return max(0, width) * max(0, height) / min(first.area, second.area)
+    return covered(first, second) if first.area < second.area else covered(second, first)
+
+
+def covered(box: Box, by: Box) -> float:
+    """The part of a box that another one covers, 0 to 1."""
+    width = min(box.x + box.width, by.x + by.width) - max(box.x, by.x)
+    height = min(box.y + box.height, by.y + by.height) - max(box.y, by.y)
+    return max(0, width) * max(0, height) / box.area

@@ -10,7 +10,7 @@ import numpy as np
 from vidinpaint.core.ranges import Range, by_time
 from vidinpaint.core.window import Box
 from vidinpaint.detection.footage import Footage
-from vidinpaint.detection.text.linking import SAME, TALLER, rows, share
+from vidinpaint.detection.text.linking import SAME, TALLER, covered, rows, share
 from vidinpaint.detection.text.planes import high_frequencies
 from vidinpaint.detection.text.probability_map import Found
 from vidinpaint.detection.text.samples import Track
@@ -267,10 +267,3 @@ def _beside_or_above(found: Box, place: Box) -> Box:
 def _same_line(found: Box, place: Box) -> bool:
     lower, taller = sorted((found.height, place.height))
     return share(found, place) >= SAME and taller < TALLER * lower
-
-
-def covered(box: Box, by: Box) -> float:
-    """The part of a box that another one covers, 0 to 1."""
-    width = min(box.x + box.width, by.x + by.width) - max(box.x, by.x)
-    height = min(box.y + box.height, by.y + by.height) - max(box.y, by.y)
-    return max(0, width) * max(0, height) / box.area

@@ -11,8 +11,9 @@ from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.text.gathering import gather
 from vidinpaint.detection.text.glyph_network import GlyphNetwork
 from vidinpaint.detection.text.glyphs import glyphs_of
+from vidinpaint.detection.text.linking import covered
 from vidinpaint.detection.text.looks import INSIDE, SURROUNDINGS, Look
-from vidinpaint.detection.text.moving import Chain, covered, part_inside, passage
+from vidinpaint.detection.text.moving import Chain, part_inside, passage
 from vidinpaint.detection.text.samples import Track
 from vidinpaint.detection.text.timing import visible
 

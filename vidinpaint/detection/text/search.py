@@ -17,9 +17,9 @@ from vidinpaint.detection.text.animated.edges import LetterEdges
 from vidinpaint.detection.text.animated.every_frame import in_every_frame
 from vidinpaint.detection.text.animated.single_frames import SingleFrames
 from vidinpaint.detection.text.captions import TURN, closely, hiding_words, overlooked, takes_turns
-from vidinpaint.detection.text.comments import with_comments
 from vidinpaint.detection.text.comparisons import Comparisons
 from vidinpaint.detection.text.credits.find import with_credits
+from vidinpaint.detection.text.flying_comments import with_comments
 from vidinpaint.detection.text.glyph_network import GlyphNetwork
 from vidinpaint.detection.text.glyphs import Glyphs, glyphs_of
 from vidinpaint.detection.text.known_marks import without_marks

@@ -14,6 +14,7 @@ from vidinpaint.detection.detection import Detection, draw, trimmed
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.text.animated.caption import Caption
 from vidinpaint.detection.text.gathering import gather
+from vidinpaint.detection.text.overlay import is_placed
 from vidinpaint.numerics.channels import channel_max
 from vidinpaint.numerics.morphology import closed, dilate, parts_at, without_pinholes
 
@@ -27,7 +28,6 @@ SCENE = 0.15  # of the border of that reach: if more of it comes and goes with t
 LEAST = 0.02  # squares of that height, of what is not masked yet
 SHARP = 0.5  # of its outline; plain parts of a scene that are the same by chance have none
 ASIDE = 0.35  # heights of a line, by which the detector's middle of it is wrong
-LOW = 2 / 3  # of the frame's height, below which subtitles are
 SOFT = 3  # pixels around an ornament that it tints
 
 
@@ -66,7 +66,7 @@ def _may_have_some(caption: Caption, time: Range, away: int, footage: Footage) -
 
 def _is_plain_subtitle(line: Box, footage: Footage) -> bool:
     """Whether it is low and exactly in the middle; an emoji at its end would have pushed it aside."""
-    return abs(line.x + (line.width - footage.width) / 2) < ASIDE * line.height and line.y > LOW * footage.height
+    return is_placed(line, footage) and abs(line.x + (line.width - footage.width) / 2) < ASIDE * line.height
 
 
 def _while_shown(line: Detection) -> list[int]:

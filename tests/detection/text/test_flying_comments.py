@@ -5,7 +5,7 @@ import pytest
 
 from tests.detection.text.subtitles import background, blend, footage, left, text_layer
 from vidinpaint.core.window import Box
-from vidinpaint.detection.text.comments import with_comments
+from vidinpaint.detection.text.flying_comments import with_comments
 from vidinpaint.detection.text.glyph_network import GlyphNetwork
 from vidinpaint.detection.text.moving import Chain
 from vidinpaint.detection.text.moving_lines import moving_lines

@@ -11,7 +11,8 @@ from vidinpaint.core.ranges import by_time
 from vidinpaint.core.window import Box
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.text.gathering import gather
-from vidinpaint.detection.text.moving import COVERED, Chain, covered, passage
+from vidinpaint.detection.text.linking import covered
+from vidinpaint.detection.text.moving import COVERED, Chain, passage
 from vidinpaint.detection.text.planes import clearest_plane, core, high_frequencies, plane_of
 
 STEPS = np.array([-48, -32, -20, -12, -6, -3, 0, 3, 6, 12, 20, 32, 48])  # frames from the one in which a line was found
@@ -58,7 +59,7 @@ def _measured(footage: Footage, usual: dict[Chain, float]) -> dict[Chain, Chain]
     wanted = [[at for at in (frame + STEPS).tolist() if 0 <= at < len(footage)] for frame, _ in places]
     for line, rows in gather(footage, wanted, lambda line, _, rgb: rgb[places[line][1].slices[0]].copy(), rgb=True):
         chain, (frame, box) = chains[line], places[line]
-        speed = speed_of(rows, np.array(wanted[line]) - frame, box.moved(0, -box.y), usual[chain] * FASTER)
+        speed = _speed_of(rows, np.array(wanted[line]) - frame, box.moved(0, -box.y), usual[chain] * FASTER)
         if speed is not None:
             measured[chain] = Chain(
                 chain.places if chain.is_overlay else [(frame, box)], chain.confidence, shared=(speed, 0.0)
@@ -66,7 +67,7 @@ def _measured(footage: Footage, usual: dict[Chain, float]) -> dict[Chain, Chain]
     return measured
 
 
-def speed_of(rows: np.ndarray, steps: np.ndarray, box: Box, speeds: np.ndarray) -> float | None:
+def _speed_of(rows: np.ndarray, steps: np.ndarray, box: Box, speeds: np.ndarray) -> float | None:
     """The one of some speeds, in pixels per frame, at which a line moves; None if it is not found again at any.
 
     rows   uint8 (n, h, W, 3) RGB: its rows in some frames

@@ -6,7 +6,8 @@
     python benchmarks/train_curation.py build/candidates build/held_out --start build/guide.pt --bfloat16
 
 Every 1000 steps it prints PSNR, deep feature distance and the error of contrast in the masks of the held-out examples.
-It begins with what `train_guide.py` has learned. See also `training_loop.py`.
+It begins with what `train_guide.py` has learned, or goes on from the bundled file (`from_onnx.py`). See also
+`training_loop.py`.
 """
 
 import numpy as np

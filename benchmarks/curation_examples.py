@@ -6,6 +6,7 @@ Files are float16 (16, 120, 120, 18): what the network is given, what it should 
 first two. Otherwise as `guide_examples.py`.
 """
 
+import cv2
 import numpy as np
 from guide_examples import LETTERS, collage, letters, piece, read_photo, shape
 from mark_examples import TOGETHER, write_examples
@@ -19,6 +20,7 @@ from vidinpaint.inpainters.exemplar.patchmatch import EXTRA_RADIUS, PatchMatch
 SIDE, KEPT = 168, Box(24, 24, 120, 120)  # of a picture, and the part that is stored
 LARGEST = 32, 56, 96  # pixels, of the shorter side of the masks in one picture
 MASKED, COLLAGES = (0.15, 0.3), 0.1  # as in `guide_examples.py`
+FILMED = 0.4  # share of the pictures that are as soft as frames of large clips
 
 
 def random_mask(random: Random) -> np.ndarray:
@@ -30,8 +32,18 @@ def random_mask(random: Random) -> np.ndarray:
     return mask
 
 
+def as_filmed(random: Random, photos: list[np.ndarray], height: int, width: int) -> np.ndarray:
+    """As `piece`, but enlarged, more so in one direction, and compressed."""
+    enlargement = random.uniform(1, 2) * random.uniform(1, 1.6, 2)
+    small = piece(random, photos, *np.int32((height, width) / enlargement).tolist())
+    large = np.uint8(255 * cv2.resize(small, (width, height), interpolation=cv2.INTER_CUBIC).clip(0, 1) + 0.5)
+    stored = cv2.imencode(".webp", large[..., ::-1], [cv2.IMWRITE_WEBP_QUALITY, int(random.integers(60, 100))])[1]
+    return np.asarray(cv2.imdecode(stored, cv2.IMREAD_COLOR_RGB) / np.float32(255))
+
+
 def example(random: Random, photos: list[np.ndarray]) -> np.ndarray:
-    truth, mask = (collage if random.random() < COLLAGES else piece)(random, photos, SIDE, SIDE), random_mask(random)
+    picture = (collage, as_filmed, piece)[random.choice(3, p=[COLLAGES, FILMED, 1 - COLLAGES - FILMED])]
+    truth, mask = picture(random, photos, SIDE, SIDE), random_mask(random)
     known = np.ascontiguousarray(truth * ~mask[..., None])
     lines = corrected_lines(known, mask)
     patches = PatchMatch().inpaint_guided(known, mask, line_guide(known, mask, lines), EXTRA_RADIUS).clip(0, 1)

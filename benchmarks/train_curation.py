@@ -1,8 +1,8 @@
 """Trains the small network that corrects what `patchmatch` has synthesised, and writes it in ONNX format.
 
     pip install onnx
-    python benchmarks/curation_examples.py build/candidates --count 9000
-    python benchmarks/curation_examples.py build/held_out --count 96 --held-out
+    python benchmarks/curation_examples.py build/candidates --count 16000
+    python benchmarks/curation_examples.py build/held_out --count 256 --held-out
     python benchmarks/train_curation.py build/candidates build/held_out --start build/guide.pt --bfloat16
 
 Every 1000 steps it prints PSNR, deep feature distance and the error of contrast in the masks of the held-out examples.
@@ -84,4 +84,4 @@ def validate(network: nn.Module, examples: list[np.ndarray]) -> str:
 
 
 if __name__ == "__main__":
-    train(Task("curation", 4000, 8e-4, CHANNELS, CorrectionNetwork, loss, validate), __doc__)
+    train(Task("curation", 16000, 8e-4, CHANNELS, CorrectionNetwork, loss, validate), __doc__)

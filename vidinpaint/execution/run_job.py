@@ -88,10 +88,10 @@ def run_job(
 
 
 def _run_in_process(job: Job, frames: np.ndarray | None, progress: Progress, debug: Path | None) -> Report | np.ndarray:
-    with ClipSession(job, frames, progress, debug) as session:
-        # NumPy's threads spin after each product of matrices, on cores that the stages need; PyTorch keeps its own.
-        with ThreadpoolController().select(prefix="libscipy_openblas").limit(limits=1):
-            session.compute_missing(RUNNERS[job.runner])
+    # NumPy's threads spin after each product of matrices, on cores that the stages need; PyTorch keeps its own.
+    of_numpy = ThreadpoolController().select(prefix="libscipy_openblas")
+    with of_numpy.limit(limits=1), ClipSession(job, frames, progress, debug) as session:
+        session.compute_missing(RUNNERS[job.runner])
         report = session.finish()
         if report is None:
             actual = f"missing or changed files in {job.work!r}"

@@ -3,6 +3,8 @@
 import os
 import sys
 
+from threadpoolctl import threadpool_limits
+
 _VARIABLES = ("OMP_NUM_THREADS", "OPENBLAS_NUM_THREADS", "MKL_NUM_THREADS", "NUMBA_NUM_THREADS")
 
 
@@ -14,6 +16,7 @@ def set_thread_counts(threads: int) -> None:
     import cv2
     import numba
 
+    threadpool_limits(threads, "blas")  # a spawned process has loaded NumPy already, with a thread for every core
     cv2.setNumThreads(threads)
     available: int = numba.config.NUMBA_NUM_THREADS  # type: ignore[attr-defined]
     numba.set_num_threads(min(threads, available))

@@ -1,5 +1,6 @@
-"""Makes a checkpoint for `--start` of `guide.onnx` or `curation.onnx`, so that their training can go on.
+"""Turns `guide.onnx` or `curation.onnx` into a checkpoint for `--start`, so that its training can go on.
 
+    pip install onnx
     python benchmarks/from_onnx.py vidinpaint/weights/bundled/guide.onnx build/held_out build/start.pt
 
 The file has each normalisation folded into the convolution before it. The examples give it its statistics back.

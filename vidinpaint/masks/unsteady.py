@@ -70,9 +70,18 @@ class SteadyMasks:
     """
 
     def __init__(self, masks: Masks, shots: Sequence[tuple[int, int]], grey: ReadGrey, motion: Motion) -> None:
-        self._masks, self._grey, self._motion = masks, grey, motion
+        @lru_cache(3)
+        def read_small(frame: int) -> tuple[np.ndarray, np.ndarray]:
+            picture = small(grey(frame, frame + 1)[0])
+            return reduced(masks.read(frame, frame + 1)[0], picture), picture
+
+        @lru_cache(HELD)
+        def made(frame: int, shape: tuple[int, ...]) -> bytes:
+            small_masks, pictures = zip(*map(read_small, range(frame - 1, frame + 2)))
+            return packed(enlarged(np.maximum(*_beside(small_masks, pictures, motion)), shape))
+
         self._edges = {edge for start, stop in shots for edge in (start, stop - 1)}  # have no frame on one side
-        self._made, self._small = lru_cache(HELD)(self._make), lru_cache(3)(self._read_small)
+        self._made = made
 
     def __call__(self, start: int, stop: int, given: np.ndarray) -> np.ndarray:
         """The masks given bool (stop - start, H, W) of the frames start:stop, completed; see `Masks.completed`."""
@@ -81,11 +90,3 @@ class SteadyMasks:
         return np.stack(
             [mask | unpacked(self._made(frame, mask.shape)) if whole else mask for frame, mask, whole in frames]
         )
-
-    def _make(self, frame: int, shape: tuple[int, ...]) -> bytes:
-        masks, pictures = zip(*map(self._small, range(frame - 1, frame + 2)))
-        return packed(enlarged(np.maximum(*_beside(masks, pictures, self._motion)), shape))
-
-    def _read_small(self, frame: int) -> tuple[np.ndarray, np.ndarray]:
-        picture = small(self._grey(frame, frame + 1)[0])
-        return reduced(self._masks.read(frame, frame + 1)[0], picture), picture

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
-from functools import lru_cache
+from functools import lru_cache, partial
 from threading import Lock
 
 import numpy as np
@@ -22,8 +22,8 @@ class Overlays:
 
     def __init__(self, shots: Sequence[Range], size: tuple[int, int], search: Search) -> None:
         self._pieces = [(first, min(first + PIECE, shot[1]), shot) for shot in shots for first in range(*shot, PIECE)]
-        self._size, self._search = size, search
-        self._found, self._lock = lru_cache(HELD)(self._find), Lock()
+        self._size = size
+        self._found, self._lock = lru_cache(HELD)(partial(_find, search)), Lock()
 
     def between(self, start: int, stop: int) -> list[Overlay]:
         """Those that show in some of the frames start:stop."""
@@ -36,10 +36,11 @@ class Overlays:
         scaled = (overlay.scaled(self._size, size or self._size) for overlay in self.between(start, stop))
         return covered_by(scaled, start, stop, Box(0, 0, *(size or self._size)))
 
-    def _find(self, start: int, stop: int, shot: Range) -> list[Overlay]:
-        found = self._search(max(shot[0], start - CONTEXT), min(shot[1], stop + CONTEXT))
-        return [
-            replace(overlay, start=max(overlay.start, start), stop=min(overlay.stop, stop))
-            for overlay in found
-            if overlay.start < stop and start < overlay.stop
-        ]
+
+def _find(search: Search, start: int, stop: int, shot: Range) -> list[Overlay]:
+    found = search(max(shot[0], start - CONTEXT), min(shot[1], stop + CONTEXT))
+    return [
+        replace(overlay, start=max(overlay.start, start), stop=min(overlay.stop, stop))
+        for overlay in found
+        if overlay.start < stop and start < overlay.stop
+    ]

@@ -99,6 +99,7 @@ class ClipSession:
             "progress": self._progress,
         }
         self.run = WindowRun(graph, inputs, self._progress, self._store_window, debug)
+        stack.callback(delattr, self, "run")  # it refers to the session: that cycle would keep the clip in memory
         written = self.store.plan()
         if isinstance(clip, Path) and job.work:
             self.identity = identify(job, graph, specs, clip, written, closed_groups is not None)

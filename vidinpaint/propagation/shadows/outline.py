@@ -1,6 +1,6 @@
 """`outline_shadow`: a shadow with the object's own outline, shifted and blurred, as on a wall behind it."""
 
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import NamedTuple
 
 import cv2
@@ -49,14 +49,11 @@ class _Fit(NamedTuple):
 
 class _Outlines:
     def __init__(self, changes: GroundChanges, masks: np.ndarray) -> None:
-        self._changes, self._masks = changes, masks
+        self._changes = changes
         self._of_frame = [
             (int(t), slice(*np.searchsorted(changes.frame, (t, t + 1)))) for t in np.unique(changes.frame)
         ]
-        self.blurred = lru_cache(3)(self._blurred)
-
-    def _blurred(self, blur: float) -> list[np.ndarray]:
-        return [cv2.GaussianBlur(mask.astype(np.float32), (0, 0), blur) for mask in self._masks]
+        self.blurred = lru_cache(3)(partial(_blurred, masks))  # with a method, a cycle would keep them all in memory
 
     def fitted(self, place: np.ndarray) -> _Fit:
         """With the depth that fits best there."""
@@ -71,6 +68,10 @@ class _Outlines:
             depth = np.minimum(weighted @ changes.change / max(weighted @ entered, 1e-9), 0)
             expected = depth.mean() * entered
         return _Fit(place, depth, expected, float(changes.cost(expected).sum()))
+
+
+def _blurred(masks: np.ndarray, blur: float) -> list[np.ndarray]:
+    return [cv2.GaussianBlur(mask.astype(np.float32), (0, 0), blur) for mask in masks]
 
 
 def _at(picture: np.ndarray, points: np.ndarray) -> np.ndarray:

@@ -1,5 +1,6 @@
 """One clip by several processes: the result and the errors are those of one process."""
 
+import weakref
 from pathlib import Path
 
 import numpy as np
@@ -87,3 +88,18 @@ def test_a_stage_without_enough_memory_is_worth_another_attempt(monkeypatch: pyt
     assert failed.retry
     assert failed.out_of_memory
     assert "plan.memory" in str(failed.error)
+
+
+def test_the_answer_does_not_hold_the_arrays_of_a_window_that_failed(monkeypatch: pytest.MonkeyPatch) -> None:
+    arrays = []
+
+    def work(worker: Worker, task: Task) -> None:
+        pixels = np.zeros(8)
+        arrays.append(weakref.ref(pixels))
+        with StageWatch().window(Window(0, 0, 0, 8, 0, 8))("flow"):
+            raise MemoryError
+
+    monkeypatch.setattr(Worker, "_do", work)
+    failed = Worker()(Task("inpaint", Job("a.mp4", (), "b.mp4", "work"), 0))
+    assert isinstance(failed, Failed)
+    assert arrays[0]() is None

@@ -107,6 +107,8 @@ class Worker:
             where = "; ".join(getattr(error, "__notes__", ()))
             short = isinstance(error, MemoryError) or isinstance(error.__cause__, MemoryError)
             if isinstance(error, VidinpaintError):
+                # these hold the arrays of the window, whose memory the next attempt needs
+                error.__traceback__ = error.__cause__ = error.__context__ = None
                 return Failed(error, where, retry=short, out_of_memory=short)
             return Failed(
                 _unexpected(task, error), where, retry=short or isinstance(error, OSError), out_of_memory=short

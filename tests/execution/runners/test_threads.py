@@ -33,14 +33,18 @@ def test_only_small_frames_are_read_ahead(
     assert (was_read, written) == ([ahead, True], [0, 1])
 
 
-@pytest.mark.parametrize(("cores", "lines", "in_turn"), [(2, 720, True), (8, 1080, False), (2, 480, False)])
-def test_large_frames_take_turns_on_few_cores(
-    monkeypatch: pytest.MonkeyPatch, cores: int, lines: int, in_turn: bool
+@pytest.mark.parametrize(
+    ("cores", "lines", "side", "in_turn"),
+    [(2, 720, 99, True), (8, 1080, 400, False), (2, 480, 99, False), (2, 480, 400, True)],
+)
+def test_large_frames_and_crops_take_turns_on_few_cores(
+    monkeypatch: pytest.MonkeyPatch, cores: int, lines: int, side: int, in_turn: bool
 ) -> None:
     serial: list[Any] = []
     monkeypatch.setattr(threads, "machine_cores", lambda: cores)
     monkeypatch.setattr(threads, "run_serial", serial.append)
     reader = SimpleNamespace(info=SimpleNamespace(width=lines * 16 // 9, height=lines))
-    run: Any = SimpleNamespace(windows=[], values={"reader": reader})
+    windows = [Window(0, 0, 0, 120, 0, 120, (Box(0, 0, side, side),))]
+    run: Any = SimpleNamespace(windows=windows, values={"reader": reader}, read=id, compute=id, write=id)
     run_threads(run)
     assert bool(serial) == in_turn

@@ -6,7 +6,7 @@ import pytest
 from tests.scenes import box_masks, pan
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.flow.dis import Dis
-from vidinpaint.flow.downscaling import downscaled, downscaling_steps, longest_side
+from vidinpaint.flow.downscaling import downscaled, downscaling_steps, halved_flow, longest_side
 from vidinpaint.propagation.propagate import propagate
 
 
@@ -83,3 +83,13 @@ def test_dis_keeps_its_finest_scale_on_downscaled_frames() -> None:
 
 def test_only_large_crops_in_blocks_get_coarser_flow() -> None:
     assert [longest_side(960, *crop) for crop in ((1, 0.9), (2, 0.1), (2, 0.9))] == [960, 960, 640]
+
+
+@pytest.mark.parametrize("step", [1, 2, 4])
+def test_flow_is_the_same_after_it_was_halved(step: int) -> None:
+    motion, none = np.random.default_rng(0).normal(0, 3, (2, 2, 6, 8, 2)).astype(np.float32), np.zeros((2, 6, 8))
+    flow, every = FlowPair(*motion.copy(), none, none, np.zeros(2, bool), step), 2 if step == 1 else 1
+    with halved_flow(flow) as halved:
+        assert halved.step == max(1, step // 2)
+        assert np.array_equal([halved.forward, halved.backward], motion[:, :, ::every, ::every] / 2)
+    assert np.array_equal([flow.forward, flow.backward], motion)

@@ -10,6 +10,7 @@ import pytest
 from tests.scenes import box_masks, pan, texture
 from vidinpaint.flow import estimate
 from vidinpaint.flow.dis import Dis
+from vidinpaint.flow.downscaling import downscaled
 from vidinpaint.flow.interface import FlowMethod
 from vidinpaint.flow.masked_dis import MaskedDis
 from vidinpaint.numerics.morphology import dilate
@@ -53,6 +54,16 @@ def test_fine_texture_is_matched_better_at_full_size() -> None:
         errors(method, frames, MASKS, truth)[MASKS[0]].mean() for method in (MaskedDis(), MaskedDis(full_size=0))
     )
     assert full < half / 2
+
+
+@pytest.mark.parametrize("width", [160, 159])
+def test_flow_of_half_the_size_is_improved_by_the_frames_themselves(width: int) -> None:
+    world = cv2.GaussianBlur(np.random.default_rng(0).random((120, width + 1, 3), np.float32), (0, 0), 0.6)
+    frames, masks = np.stack([world[:, :-1], world[:, 1:]]), MASKS[..., :width].copy()
+    small, hidden = downscaled(frames, masks, 1)
+    arounds = (estimate.flow_around(MaskedDis(finest=0), small, hidden, finer) for finer in (None, (frames, masks)))
+    half, finer = (np.abs(around.forward - around.backward + (1, 0))[0, hidden[0]].mean() for around in arounds)
+    assert finer < half / 2
 
 
 def test_neither_what_is_masked_nor_the_threads_nor_other_pairs_matter() -> None:

@@ -128,3 +128,40 @@ def test_motion_that_bends_is_followed_under_strokes() -> None:
     source = np.repeat(np.where(strokes, Source.UNFILLED, Source.ORIGINAL).astype(np.uint8)[None], 4, 0)
     flow = EstimateFlow()(SimpleNamespace(width=640, height=360), MaskFit(), Canvas(frames, source))
     assert np.abs(flow.forward[..., 0] - motion)[:, strokes].mean() < 0.06  # 0.075 by planes and trajectories
+
+
+@pytest.mark.parametrize(
+    ("method", "outlined", "width", "side", "step"),
+    [
+        ("masked_dis", True, 854, 140, 2),
+        ("masked_dis", True, 1920, 140, 2),
+        ("masked_dis", True, 854, 100, 1),
+        ("masked_dis", True, 640, 140, 1),
+        ("masked_dis", False, 854, 140, 1),
+        ("dis", True, 854, 140, 1),
+    ],
+)
+def test_flow_behind_a_large_object_is_halved_earlier(
+    method: str, outlined: bool, width: int, side: int, step: int
+) -> None:
+    frames, source = pan(5, 200, 260, 3.0), np.full((5, 200, 260), Source.ORIGINAL, np.uint8)
+    for t in range(2):  # then it has left
+        source[t, 30 : 30 + side, 50 + 5 * t :][:, :side] = Source.UNFILLED
+    clip = SimpleNamespace(width=width, height=width * 9 // 16)
+    flow = EstimateFlow(method)(clip, MaskFit(follows=outlined), Canvas(frames, source))
+    assert flow.step == step
+    assert np.median(flow.forward[..., 0]) == pytest.approx(-3, abs=0.1)
+
+
+def test_beside_places_at_rest_the_finer_frames_are_those_of_the_same_part(monkeypatch: pytest.MonkeyPatch) -> None:
+    frames, source, given = pan(3, 96, 640, 2.0), np.zeros((3, 96, 640), np.uint8), []
+    source[:, 10, 10] = Source.PROPAGATED
+    for t, frame in enumerate(source):
+        frame[10:80, 400 + 4 * t : 470 + 4 * t] = Source.UNFILLED
+    monkeypatch.setattr(MaskedDis, "match_finer", lambda self, *pair: given.append(pair))
+    flow = EstimateFlow()(SimpleNamespace(width=1280, height=720), MaskFit(), Canvas(frames, source))
+    left = np.flatnonzero(flow.forward_error[0, 0] != NOT_FOLLOWED)[0]
+    _, masks, forward, _ = min(given, key=lambda pair: pair[1][0, 30].argmax())
+    assert left > 0
+    assert masks.shape[2] == 2 * forward.shape[1]
+    assert 2 * left + masks[0, 30].argmax() == 400

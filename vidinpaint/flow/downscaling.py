@@ -5,12 +5,17 @@ visible (it gained 0.4 and 1.4 dB under moving masks), and takes a quarter of th
 incomplete blocks are completed by repeating the edge.
 """
 
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import replace
+
 import numpy as np
 
 from vidinpaint.core.flow_pair import FlowPair, sampled_flow
 from vidinpaint.numerics.kernels import kernel, read_only, run_in_ranges
+from vidinpaint.numerics.morphology import areas
 from vidinpaint.numerics.simd import filled, load, store
-from vidinpaint.numerics.threads import frame_by_frame
+from vidinpaint.numerics.threads import frame_by_frame, shared_out
 
 MIN_KNOWN = 0.5  # share of the pixels of a block
 LONGEST = 960  # pixels: the motion of frames with a longer side is estimated on downscaled frames
@@ -18,6 +23,11 @@ LARGE_CROPS = 1 / 3  # of a frame
 IN_BLOCKS = 2 / 3
 """Of `LONGEST`, for large crops in blocks: under large objects, flow of 480 pixels was as good as that of 960
 in three clips, and takes a quarter of the memory; that of 320 was worse. Under boxes, that of 480 was worse, too."""
+BEHIND_OBJECTS, LARGE_OBJECT = 5 / 6, 16_000
+"""Of `LONGEST`: longer frames are halved at least once behind objects of so many pixels. At 854 x 480 that saved a
+fifth of the time and memory for the same quality; behind smaller objects, and at 640 x 360, it lost detail."""
+Frames = tuple[np.ndarray, np.ndarray]
+"""Frames float32 (T, H, W, 3) RGB in [0, 1], and their masks bool (T, H, W), True = unknown."""
 
 
 def longest_side(longest: int, block: int, share: float) -> int:
@@ -33,7 +43,13 @@ def downscaling_steps(width: int, height: int, longest: int) -> int:
     return steps
 
 
-def downscaled(frames: np.ndarray, masks: np.ndarray, steps: int) -> tuple[np.ndarray, np.ndarray]:
+def hides_large_object(masks: np.ndarray) -> bool:
+    """Whether masks bool (T, H, W), not all empty, mostly have `LARGE_OBJECT` pixels."""
+    sizes = areas(masks)
+    return bool(np.median(sizes[sizes > 0]) >= LARGE_OBJECT)
+
+
+def downscaled(frames: np.ndarray, masks: np.ndarray, steps: int) -> Frames:
     """Frames float32 (T, H, W, 3) and masks bool (T, H, W), both downscaled to blocks of 2^steps pixels.
 
     A block has the mean colour of its known pixels, and is masked where fewer than MIN_KNOWN of them are: the thin
@@ -48,16 +64,31 @@ def downscaled(frames: np.ndarray, masks: np.ndarray, steps: int) -> tuple[np.nd
     return means, unknown
 
 
-def halved_flow(flow: FlowPair) -> FlowPair:
-    """The flow of two or more frames of half the size, rounded up; without `passing`."""
-    every = 2 if flow.step == 1 else 1
+@contextmanager
+def halved_flow(flow: FlowPair) -> Iterator[FlowPair]:
+    """The flow of two or more frames of half the size, rounded up; without `passing`.
 
-    def of_pair(motion: np.ndarray, error: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
-        return sampled_flow(motion, every) / 2, error[:, ::every, ::every]
+    Flow with a `step` keeps its samples, and a copy of them would set the peak of a window's memory: meanwhile they are
+    halved in place, which rounds nothing.
+    """
+    if flow.step == 1:
+        forward, forward_error = frame_by_frame(_every_second, flow.forward, flow.forward_error)
+        backward, backward_error = frame_by_frame(_every_second, flow.backward, flow.backward_error)
+        yield FlowPair(forward, backward, forward_error, backward_error, flow.static)
+        return
+    _multiply(flow, 0.5)
+    try:
+        yield replace(flow, step=flow.step // 2, passing=None, with_passing=None)
+    finally:
+        _multiply(flow, 2)
 
-    forward, forward_error = frame_by_frame(of_pair, flow.forward, flow.forward_error)
-    backward, backward_error = frame_by_frame(of_pair, flow.backward, flow.backward_error)
-    return FlowPair(forward, backward, forward_error, backward_error, flow.static, max(1, flow.step // 2))
+
+def _every_second(motion: np.ndarray, error: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
+    return sampled_flow(motion, 2) / 2, error[:, ::2, ::2]
+
+
+def _multiply(flow: FlowPair, factor: float) -> None:
+    shared_out(lambda motion: np.multiply(motion, np.float32(factor), out=motion), (flow.forward, flow.backward))
 
 
 @kernel

@@ -15,6 +15,7 @@ from vidinpaint.flow.completion import background_planes, complete
 from vidinpaint.flow.consistency import forward_backward_error
 from vidinpaint.flow.correction import correct_flow
 from vidinpaint.flow.disturbance import disturbed_region
+from vidinpaint.flow.downscaling import Frames
 from vidinpaint.flow.inertia import add_inertia
 from vidinpaint.flow.interface import FlowMethod
 from vidinpaint.flow.parallax import add_parallax
@@ -65,6 +66,7 @@ def first_flow(
     outlined: bool = True,
     layers: bool = False,
     corrects: bool = False,
+    finer: Frames | None = None,
 ) -> FirstFlow:
     """Flow around the masks by `method`, completed under them.
 
@@ -75,8 +77,9 @@ def first_flow(
     layers   whether what passes a mask that stays gets a flow of its own, see `disturbed_region`. Default: False
     corrects whether `corrected_flow` will follow. That is better than the background's motion alone, which is then
              tried only if `much_clings` to the masks, or in a `WHIP_PAN`. Default: False
+    finer    the frames and masks at twice the size, see `FlowMethod.match_finer`. Default: None
     """
-    around = flow_around(method, frames, masks)
+    around = flow_around(method, frames, masks, finer)
     forward, backward, still = around
     if still.all() or not masks.any():
         return _without_choice(_flow_pair(forward, backward, still))
@@ -167,11 +170,14 @@ def _without_choice(flow: FlowPair) -> FirstFlow:
     return FirstFlow(flow, flow)
 
 
-def flow_around(method: FlowMethod, frames: np.ndarray, masks: np.ndarray) -> FlowAround:
+def flow_around(method: FlowMethod, frames: np.ndarray, masks: np.ndarray, finer: Frames | None = None) -> FlowAround:
     """Flow as estimated, without completion; see `first_flow`."""
     still = static_pairs(frames, masks)
     forward, backward = method.estimate_around(frames, masks, ~still)
     compensate_camera(method, frames, masks, forward, backward)
+    if finer:
+        pairs = ((*(each[t : t + 2] for each in finer), forward[t], backward[t]) for t in np.flatnonzero(~still))
+        in_threads(lambda pair: method.match_finer(*pair), pairs)
     return FlowAround(forward, backward, still)
 
 

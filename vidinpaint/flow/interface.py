@@ -37,6 +37,13 @@ class FlowMethod(Settings, ABC):
         """As `estimate`, from a guess of both flows, which is changed in place. By default the guess is not used."""
         forward[:], backward[:] = self.estimate(frames, wanted)
 
+    def match_finer(self, frames: np.ndarray, masks: np.ndarray, forward: np.ndarray, backward: np.ndarray) -> None:
+        """Improve the flow (h, w, 2) of one pair around the masks, in place, by its two frames at twice the size.
+
+        frames float32 (2, H, W, 3), masks bool (2, H, W); h and w are half of H and W, rounded up. By default it stays.
+        """
+        return
+
     def for_downscaled(self, times: int) -> "FlowMethod":
         """The method for frames halved `times` times, with settings that keep its flow as exact as possible there."""
         return self

@@ -20,7 +20,7 @@ from vidinpaint.flow.masked_refinement import refined_where_known
 from vidinpaint.numerics.kernels import kernel, read_only
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.morphology import bounding_box, dilate
-from vidinpaint.numerics.resampling import resized_flow
+from vidinpaint.numerics.resampling import block_means, resized_flow
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.weights.catalogue import Learned, Weights
 
@@ -58,7 +58,7 @@ class MaskedDis(FlowMethod, Learned):
     rounds: int = setting(5, "Rounds of variational refinement on each level; 3 at most on large ones.", low=0, high=50)
     full_size: int = setting(
         200_000,
-        "Largest ring around the masks that is matched at full size too, if `finest` is 1.",
+        "Largest ring around the masks that is matched at twice the finest size too; in large frames, if they move.",
         low=0,
         unit="pixels",
     )
@@ -109,6 +109,17 @@ class MaskedDis(FlowMethod, Learned):
                 flow += resized_flow(better - guess, nothing.shape)
 
         in_threads(both_ways, np.flatnonzero(wanted).tolist())
+
+    def match_finer(self, frames: np.ndarray, masks: np.ndarray, forward: np.ndarray, backward: np.ndarray) -> None:
+        """See `FlowMethod`; as `estimate_around` does at full size."""
+        if self.finest or not self.full_size:
+            return
+        flows, (height, width) = (forward, backward), masks.shape[1:]
+        guesses = [cv2.resize(2 * flow, None, fx=2, fy=2)[:height, :width] for flow in flows]
+        matched = [guess.copy() for guess in guesses]
+        self._refine_near(frames, masks, matched)
+        for flow, guess, better in zip(flows, guesses, matched):
+            flow += block_means(better - guess, 2) / 2
 
     def forward_only(self, pair: np.ndarray, masks: np.ndarray) -> np.ndarray:
         """Flow float32 (h, w, 2) of the finest level from one frame to another, as `estimate_around` takes them."""

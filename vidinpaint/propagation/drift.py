@@ -37,7 +37,9 @@ def correct_drift(frames: np.ndarray, masks: np.ndarray, flow: FlowPair) -> None
     small, hidden = downscaled(frames, masks, 1)
     matched = slice(EVERY // 2, None, EVERY)
     pixels = MaskPixels.of(hidden, matched)
-    candidates = find_candidates(small, hidden, pixels, pixels.index_map(hidden.shape), halved_flow(flow), LENIENT)
+    with halved_flow(flow) as halved:
+        candidates = find_candidates(small, hidden, pixels, pixels.index_map(hidden.shape), halved, LENIENT)
+    del halved  # large
     ahead, behind = (sampled_flow(each, CELL) / CELL for each in (flow.forward, flow.backward))
 
     def measure(t: int) -> tuple[int, np.ndarray]:

@@ -32,7 +32,9 @@ def stained(pixels: np.ndarray, masks: np.ndarray, flow: FlowPair) -> np.ndarray
     small, covered = downscaled(pixels, masks, 1)
     hidden = dilate(covered, WIDTH // BLOCK)
     blocks = MaskPixels.of(hidden)  # also those under the masks: a trace ends early where it meets others
-    candidates = find_candidates(small, hidden, blocks, blocks.index_map(hidden.shape), halved_flow(flow), STRICT)
+    with halved_flow(flow) as halved:
+        candidates = find_candidates(small, hidden, blocks, blocks.index_map(hidden.shape), halved, STRICT)
+    del halved  # large
     weights = candidate_weights(candidates)
     change, found = np.zeros(hidden.shape, np.float32), np.zeros_like(hidden)
     change[hidden], found[hidden] = (

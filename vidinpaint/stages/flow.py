@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any, ClassVar
+from typing import Any, ClassVar, NamedTuple
 
 import numpy as np
 
@@ -14,7 +14,15 @@ from vidinpaint.core.registry import build, load, names
 from vidinpaint.core.settings import Settings, Table, setting
 from vidinpaint.core.window import Box
 from vidinpaint.flow.automatic import best_method
-from vidinpaint.flow.downscaling import LONGEST, downscaled, downscaling_steps, longest_side
+from vidinpaint.flow.downscaling import (
+    BEHIND_OBJECTS,
+    LONGEST,
+    Frames,
+    downscaled,
+    downscaling_steps,
+    hides_large_object,
+    longest_side,
+)
 from vidinpaint.flow.estimate import Guess, corrected_flow, first_flow, refined_flow
 from vidinpaint.flow.interface import FlowMethod
 from vidinpaint.flow.learned_completion import LearnedCompletion
@@ -38,6 +46,14 @@ FEW_PIXELS = 16_000_000
 AUTO, RAFT = "auto", "raft"
 
 
+class _MaskKind(NamedTuple):
+    """follows, outlined: see `first_flow`; strokes: whether the masks are as thin as letters."""
+
+    follows: bool
+    outlined: bool
+    strokes: bool
+
+
 @dataclass(frozen=True)
 class EstimateFlow(Settings):
     """Estimates flow around the mask, completes it under the mask, and can refine it on a draft of the result.
@@ -48,8 +64,11 @@ class EstimateFlow(Settings):
 
     method: str = setting("masked_dis", "Flow method, or auto: RAFT if good weights are installed, else masked_dis.")
     longest: int = setting(
-        LONGEST, "Longer side of a frame above which flow is estimated on downscaled frames.", low=64, unit="pixels"
-    )
+        LONGEST,
+        "Longer side of a frame above which flow is estimated on downscaled frames; five sixths of it behind a large"
+        " object.",
+        low=64, unit="pixels",
+    )  # fmt: skip
     passes: int = setting(
         0,
         "1: completed flow only; 2 or more: refined on a draft of the result; 0: 2 where the flow is inconsistent and"
@@ -94,40 +113,48 @@ class EstimateFlow(Settings):
         unknown = at_rest.unfilled
         if not unknown.any():
             return FlowPair.zero(*unknown.shape)  # nobody needs it
-        width, height = clip.width // at_rest.block, clip.height // at_rest.block
-        follows = follows_object(at_rest.inpainted)
+        size = clip.width // at_rest.block, clip.height // at_rest.block
         outlined = mask_fit.outlined and crop not in without_objects
-        strokes = are_strokes(unknown, height)
-        longest = longest_side(self.longest, at_rest.block, unknown[0].size / (width * height))
-        steps = downscaling_steps(width, height, longest)
-        if strokes and not (follows or come_and_go(unknown)) and unknown.size <= FEW_PIXELS:
-            steps = max(0, steps - 1)
+        kind = _MaskKind(follows_object(at_rest.inpainted), outlined, are_strokes(unknown, size[1]))
+        method: FlowMethod = self._build_method(self.method)
+        matches_finer = kind.follows and not kind.strokes and method.completes
+        steps = self._steps(unknown, size, at_rest.block, kind, matches_finer)
+        finer = downscaled(at_rest.pixels, unknown, steps - 1) if steps and matches_finer else None
         frames, unknown = downscaled(at_rest.pixels, unknown, steps)
-        method: FlowMethod = self._build_method(self.method).for_downscaled(steps + at_rest.block.bit_length() - 1)
-        if steps and strokes and not follows:
+        method = method.for_downscaled(steps + at_rest.block.bit_length() - 1)
+        if steps and kind.strokes and not kind.follows:
             method = method.for_thin_masks()
 
-        def estimate(frames: np.ndarray, mask: np.ndarray) -> FlowPair:
-            flow = self._estimate(method, frames, mask, follows, outlined, strokes)
-            if self.drift and follows and not strokes:
+        def estimate(frames: np.ndarray, mask: np.ndarray, finer: Frames | None) -> FlowPair:
+            flow = self._estimate(method, frames, mask, finer, kind)
+            if self.drift and kind.follows and not kind.strokes:
                 correct_drift(frames, mask, flow)
             return with_local_cuts(flow, frames, mask)
 
         rests = at_rest.is_from(Source.PROPAGATED).any()  # the camera does, and so does what is farther away
         around = _surroundings(at_rest.unfilled, steps, *unknown.shape[1:]) if rests else None
         if not around or around.area > NEARLY_ALL * unknown[0].size:
-            return estimate(frames, unknown).scaled(1 << steps)
-        region = (slice(None), *around.slices)
-        flow = estimate(np.ascontiguousarray(frames[region]), np.ascontiguousarray(unknown[region]))
+            return estimate(frames, unknown, finer).scaled(1 << steps)
+        frames, mask = (np.ascontiguousarray(each[:, *around.slices]) for each in (frames, unknown))
+        flow = estimate(frames, mask, finer and _doubled_part(finer, around))
         return flow.placed(around, *unknown.shape[1:]).scaled(1 << steps)
 
+    def _steps(self, unknown: np.ndarray, size: tuple[int, int], block: int, kind: _MaskKind, finer: bool) -> int:
+        """How often a crop of frames of this size (W, H) is halved; finer: whether `match_finer` makes up for that."""
+        steps = downscaling_steps(*size, longest_side(self.longest, block, unknown[0].size / (size[0] * size[1])))
+        if kind.strokes and not (kind.follows or come_and_go(unknown)) and unknown.size <= FEW_PIXELS:
+            return max(0, steps - 1)
+        if finer and kind.outlined and max(size) > BEHIND_OBJECTS * self.longest and hides_large_object(unknown):
+            return max(1, steps)
+        return steps
+
     def _estimate(
-        self, method: FlowMethod, frames: np.ndarray, mask: np.ndarray, follows: bool, outlined: bool, strokes: bool
+        self, method: FlowMethod, frames: np.ndarray, mask: np.ndarray, finer: Frames | None, kind: _MaskKind
     ) -> FlowPair:
-        """follows, outlined: see `first_flow`; strokes: whether the masks are as thin as letters."""
+        follows, outlined, strokes = kind
         layers = self._has_layers() and not strokes
         corrects = self.correction and method.completes and not (self.learned or strokes)
-        first = first_flow(method, frames, mask, self._initial_guess(), follows, outlined, layers, corrects)
+        first = first_flow(method, frames, mask, self._initial_guess(), follows, outlined, layers, corrects, finer)
         flow = first.background if follows_background(frames, mask, first, outlined) else first.completed
         is_background = first.hides_all and first.completed is first.background
         del first  # large, and no longer needed
@@ -176,6 +203,12 @@ def _surroundings(unknown: np.ndarray, steps: int, height: int, width: int) -> B
     assert box  # its callers have unknown pixels
     blocks = Box(box.x >> steps, box.y >> steps, (box.width >> steps) + 2, (box.height >> steps) + 2)
     return blocks.expanded(MARGIN, MARGIN, width, height)
+
+
+def _doubled_part(finer: Frames, box: Box) -> Frames:
+    """What frames of twice the size show of a box."""
+    region = Box(2 * box.x, 2 * box.y, 2 * box.width, 2 * box.height).slices
+    return finer[0][:, *region], finer[1][:, *region]
 
 
 def _draft(frames: np.ndarray, mask: np.ndarray, flow: FlowPair) -> np.ndarray:

@@ -139,14 +139,15 @@ class EstimateFlow(Settings):
         flow = estimate(frames, mask, finer and _doubled_part(finer, around))
         return flow.placed(around, *unknown.shape[1:]).scaled(1 << steps)
 
-    def _steps(self, unknown: np.ndarray, size: tuple[int, int], block: int, kind: _MaskKind, finer: bool) -> int:
-        """How often a crop of frames of this size (W, H) is halved; finer: whether `match_finer` makes up for that."""
+    def _steps(
+        self, unknown: np.ndarray, size: tuple[int, int], block: int, kind: _MaskKind, matches_finer: bool
+    ) -> int:
+        """How often a crop of frames of this size (W, H) is halved; matches_finer: whether `match_finer` follows."""
         steps = downscaling_steps(*size, longest_side(self.longest, block, unknown[0].size / (size[0] * size[1])))
         if kind.strokes and not (kind.follows or come_and_go(unknown)) and unknown.size <= FEW_PIXELS:
             return max(0, steps - 1)
-        if finer and kind.outlined and max(size) > BEHIND_OBJECTS * self.longest and hides_large_object(unknown):
-            return max(1, steps)
-        return steps
+        may_halve = matches_finer and kind.outlined and max(size) > BEHIND_OBJECTS * self.longest
+        return 1 if not steps and may_halve and hides_large_object(unknown) else steps
 
     def _estimate(
         self, method: FlowMethod, frames: np.ndarray, mask: np.ndarray, finer: Frames | None, kind: _MaskKind
@@ -207,7 +208,7 @@ def _surroundings(unknown: np.ndarray, steps: int, height: int, width: int) -> B
 
 def _doubled_part(finer: Frames, box: Box) -> Frames:
     """What frames of twice the size show of a box."""
-    region = Box(2 * box.x, 2 * box.y, 2 * box.width, 2 * box.height).slices
+    region = box.in_pixels(2, Box(0, 0, *finer[1].shape[:0:-1])).slices
     return finer[0][:, *region], finer[1][:, *region]
 
 

@@ -14,14 +14,14 @@ from typing import Any
 from vidinpaint.core.machine_cores import machine_cores
 from vidinpaint.core.window import Window
 from vidinpaint.execution.runners.serial import run_serial
-from vidinpaint.execution.runners.window_run import LARGE, WindowRun
+from vidinpaint.execution.runners.window_run import LARGE_WINDOW, WindowRun
 
 POLL_INTERVAL = 0.1  # seconds between checks whether another phase has failed
 HUGE_CROPS, HUGE_FRAMES = 30_000_000, 100_000_000
 """Pixels of a window beside which the next one is not read: that takes a few per cent of the time of computing it."""
 FEW_CORES, LARGE_FRAME = 2, 900_000
-"""So few cores are kept busy by each phase alone: with frames of so many pixels, or `LARGE` crops, two phases at once
-only took more memory."""
+"""So few cores are kept busy by each phase alone: with frames of so many pixels, or a `LARGE_WINDOW`, two phases at
+once only took more memory."""
 
 
 class _Stopped(Exception):
@@ -77,8 +77,8 @@ def run_threads(run: WindowRun) -> None:
 
 def _takes_turns(run: WindowRun) -> bool:
     info = run.values["reader"].info
-    is_large = info.width * info.height >= LARGE_FRAME or any(window.crop_pixels > LARGE for window in run.windows)
-    return is_large and machine_cores() <= FEW_CORES
+    has_large_crops = any(window.crop_pixels > LARGE_WINDOW for window in run.windows)
+    return (info.width * info.height >= LARGE_FRAME or has_large_crops) and machine_cores() <= FEW_CORES
 
 
 def _guarded(phase: Callable[[], None], stop: Event, failures: list[BaseException]) -> None:

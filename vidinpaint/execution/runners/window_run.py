@@ -23,7 +23,8 @@ from vidinpaint.execution.runners.retries import Crops, best_attempt, needed_by_
 from vidinpaint.execution.runners.stage_watch import StageWatch, WindowFacts
 from vidinpaint.numerics.resampling import repeated
 
-LARGE = 10_000_000  # pixels of a window's crops from which on memory is returned after each stage, which costs time
+LARGE_WINDOW = 10_000_000
+"""Pixels of a window's crops from which on memory counts more than time: it is returned after each stage."""
 PATIENCE, LEAST_PATIENCE = 2.0, 10.0
 """Times as long as a window took, and seconds more, that it waits for the one before it, whose worker may be lost."""
 Inspect = Callable[[Window, Mapping[str, Any], Sequence[Canvas], WindowCheck | None], None]
@@ -198,7 +199,7 @@ class WindowRun:
         needed: Collection[str] = (),
     ) -> dict[str, Any]:
         window: Window = values["window"]
-        watched, is_large = self.watch.window(window), window.crop_pixels > LARGE
+        watched, is_large = self.watch.window(window), window.crop_pixels > LARGE_WINDOW
 
         @contextmanager
         def watch(name: str) -> Iterator[None]:

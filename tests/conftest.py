@@ -1,6 +1,7 @@
 """Few threads in every process of the tests, and fixtures for several folders of them."""
 
 import os
+import sys
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -15,6 +16,13 @@ two threads, so that a result that depends on their number is found on any machi
 for _name, _count in THREADS.items():
     os.environ.setdefault(_name, _count)
 os.environ.setdefault("OMP_WAIT_POLICY", "passive")  # idle threads sleep and leave their core to the other processes
+
+
+@pytest.fixture(autouse=True)
+def seeded_torch() -> None:
+    """Random weights and tensors are the same in every run, whichever tests came before."""
+    if torch := sys.modules.get("torch"):
+        torch.manual_seed(0)
 
 
 @pytest.fixture(scope="session", autouse=True)

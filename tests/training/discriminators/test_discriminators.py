@@ -27,13 +27,13 @@ def test_sn_patch_scores_patches_of_any_size() -> None:
     assert {layer.kernel_size + layer.stride for layer in layers} == {(5, 5, 2, 2)}
 
 
-@pytest.mark.parametrize(
-    "discriminator", [SNPatch(width=4), TemporalPatch(width=4, layers=3)], ids=["pictures", "clips"]
-)
-def test_spectral_norm_bounds_every_layer(discriminator: nn.Module) -> None:
-    size = (1, 4, 3, 32, 32) if isinstance(discriminator, TemporalPatch) else (1, 4, 32, 32)
-    for _ in range(30):
-        discriminator(torch.rand(size))  # each call improves its estimate
+@torch.no_grad()
+@pytest.mark.parametrize("clips", [False, True], ids=["pictures", "clips"])
+def test_spectral_norm_bounds_every_layer(clips: bool) -> None:
+    discriminator = TemporalPatch(width=4, layers=3) if clips else SNPatch(width=4)
+    images = torch.rand((1, 4, 3, 32, 32) if clips else (1, 4, 32, 32))
+    for _ in range(300):  # each call improves the estimate; slowly, where the two largest singular values are close
+        discriminator(images)
     for layer in discriminator.modules():
         if isinstance(layer, (nn.Conv2d, nn.Conv3d)):
             assert spectral_norm_of(layer) == pytest.approx(1, abs=0.05)

@@ -6,7 +6,14 @@ import numba
 import pytest
 
 from vidinpaint.core.jit_notice import STAGE, show_compilation
-from vidinpaint.core.progress import ProgressBar, SilentProgress, forward_progress, progress_range, report_progress
+from vidinpaint.core.progress import (
+    ProgressBar,
+    SilentProgress,
+    estimated_task,
+    forward_progress,
+    progress_range,
+    report_progress,
+)
 
 
 class Recorder(SilentProgress):
@@ -32,6 +39,15 @@ def test_shares_become_steps_and_never_go_back() -> None:
         report_progress(1)
     report_progress(0.3)  # outside of the context: no effect
     assert recorder.steps == [25, 12, 0, 63]
+
+
+@pytest.mark.parametrize(("frames", "steps"), [([0.6, 0.6, 3], [0, 1, 3, 6]), ([7, 7, 7], [7, 2, 0, 1])])
+def test_an_estimated_task_is_complete_at_its_end_and_not_before(frames: list[float], steps: list[int]) -> None:
+    recorder = Recorder()
+    with estimated_task(recorder, "search", 10) as advance:
+        for count in frames:
+            advance(count)
+    assert recorder.steps == steps
 
 
 def test_reports_have_no_effect_after_a_failure() -> None:

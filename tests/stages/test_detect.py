@@ -92,7 +92,7 @@ def test_without_a_search_it_is_refused() -> None:
 
 def test_a_part_of_the_footage_counts_from_its_first_frame(frames: np.ndarray) -> None:
     reader = ArrayReader(frames, None, None, Fraction(25))
-    whole = open_footage(reader, np.arange(8), ((0, 3), (3, 8)), lambda _: None)
+    whole = open_footage(reader, np.arange(8), ((0, 3), (3, 8)))
     part = whole.cut(2, 6)
     assert (len(part), part.shots) == (4, ((0, 1), (1, 4)))
     assert part.times == tuple(Fraction(t, 25) for t in range(4))

@@ -68,6 +68,26 @@ class ProgressBar:
             self._bar = None
 
 
+@contextmanager
+def estimated_task(progress: Progress, task: str, total: int) -> Iterator[Callable[[float], None]]:
+    """A task whose steps add up to about `total` frames; gives the function that adds some.
+
+    The task is complete when the context ends, and not before.
+    """
+    done, shown = 0.0, 0
+
+    def advance(frames: float) -> None:
+        nonlocal done, shown
+        done += frames
+        reached = max(shown, min(int(done), total - 1))
+        progress.advance(reached - shown)
+        shown = reached
+
+    progress.begin(task, total)
+    yield advance
+    progress.advance(total - shown)
+
+
 _report: ContextVar[Callable[[float], None]] = ContextVar("_report", default=lambda share: None)
 
 

@@ -24,7 +24,8 @@ class Footage:
     begin          seconds at which a player shows the first frame. Default: 0
     warmth         warmth(start, stop): uint8 (stop - start, H, W), red chroma less blue chroma, 128 where it is grey;
                    cheaper than `rgb`. Default: None, only `rgb` tells
-    progress       called with the number of frames that a pass over the clip has got further
+    progress       called with the number of frames that a pass over the clip has got further; all passes of a search
+                   add up to about its length, see `for_step`
     known          what other masks have found in it already, and stays at its place. Default: nothing
 
     Reading frames in order is cheap; a jump costs the decoding from the keyframe before.
@@ -36,7 +37,7 @@ class Footage:
     shots: tuple[tuple[int, int], ...]
     rgb: ReadFrames
     grey: ReadFrames
-    progress: Callable[[int], None] = lambda _: None
+    progress: Callable[[float], None] = lambda _: None
     begin: Fraction = Fraction(0)
     first: int = 0
     warmth: ReadFrames | None = None
@@ -52,6 +53,10 @@ class Footage:
     def has_cut(self, start: int, stop: int) -> bool:
         """Whether the frames start:stop are of more than one shot."""
         return any(start < cut < stop for cut, _ in self.shots)
+
+    def for_step(self, share: float) -> "Footage":
+        """The same, for a step that takes about this share of a search, 0 to 1: its progress counts for so much."""
+        return replace(self, progress=lambda frames: self.progress(share * frames))
 
     def cut(self, start: int, stop: int) -> "Footage":
         """The frames start:stop, counted from 0; nothing is `known` of them."""

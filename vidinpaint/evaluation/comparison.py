@@ -36,7 +36,7 @@ def compare(
     metrics, notes = _perceptual(perceptual, weights)
     specs = mask_specs(mask)
     with open_reader(output) as output_reader, open_reader(truth) as truth_reader:
-        progress.begin("scan", None)
+        progress.begin("scan", len(output_reader.stamps()) + len(truth_reader.stamps()))
         output_pts, truth_pts = time_stamps(output_reader, progress), time_stamps(truth_reader, progress)
         info = truth_reader.info
         clip = *info.shown_size, truth_pts, info.time_base

@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from fractions import Fraction
 from pathlib import Path
 
@@ -10,7 +10,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.core.errors import MaskError, SettingError
-from vidinpaint.core.progress import Progress, SilentProgress
+from vidinpaint.core.progress import Progress, SilentProgress, estimated_task
 from vidinpaint.core.report import write_text
 from vidinpaint.core.times import parse_rate
 from vidinpaint.detection.detection import Detection, Detections, draw
@@ -70,10 +70,10 @@ def search(
             if masks:
                 _check_place(masks, reader, overwrite)
             timeline = Scan()(reader, progress)
-            footage = open_footage(reader, timeline.pts, timeline.shots, lambda _: None)
+            footage = open_footage(reader, timeline.pts, timeline.shots)
             detections = Detect()(reader, specs, timeline, progress)
-            progress.begin("read text", None)
-            found = read_lines(footage, detections.all)
+            with estimated_task(progress, "read text", len(timeline)) as advance:
+                found = read_lines(replace(footage, progress=advance), detections.all)
             if masks:
                 progress.begin("write masks", len(timeline))
                 _write(masks, reader, timeline, found, progress)

@@ -6,7 +6,7 @@ from typing import ClassVar
 
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.machine_memory import free_memory
-from vidinpaint.core.progress import Progress
+from vidinpaint.core.progress import Progress, estimated_task
 from vidinpaint.detection.detection import Detection, Detections
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.text.clocks import with_whole_clock
@@ -37,16 +37,17 @@ class Detect:
             return Detections((None,) * len(sources))
         zero = reader.locate(timeline.pts).zero
         with reader.reopen() as own_reader:
-            footage = open_footage(own_reader, timeline.pts, timeline.shots, progress.advance)
+            footage = open_footage(own_reader, timeline.pts, timeline.shots)
             found: list[tuple[Detection, ...] | None] = [None] * len(sources)
             for index in sorted(range(len(sources)), key=lambda one: mask_specs[one].kind == "text"):  # after marks
                 spec, source = mask_specs[index], sources[index]
                 if not isinstance(source, DetectingSource):
                     continue
-                progress.begin(f"find {spec.kind}", None)
                 start, stop = frames_between(spec.start, spec.stop, timeline.pts, timeline.time_base, zero)
-                _keep_if_small(own_reader, timeline, start, stop)
-                found[index] = _search(source, footage, start, stop, Detections(tuple(found)).all)
+                with estimated_task(progress, f"find {spec.kind}", stop - start) as advance:
+                    _keep_if_small(own_reader, timeline, start, stop)
+                    known = Detections(tuple(found)).all
+                    found[index] = _search(source, replace(footage, progress=advance), start, stop, known)
         return Detections(tuple(found))
 
 

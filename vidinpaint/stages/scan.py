@@ -43,7 +43,6 @@ class Scan:
         closed_groups: ClosedGroups | None = None,
     ) -> Timeline:
         """With closed groups, of which those without a mask are kept: only the frames around the masks' times."""
-        progress.begin("scan", None)
         bars, inset = BlackBars(), InsetPicture()
 
         def timeline(frames: Iterator[ScannedFrame]) -> Timeline:
@@ -75,9 +74,11 @@ class Scan:
             pts = closed_groups.pts
             parts = _around_masks(mask_specs, closed_groups, reader)
             if sum(stop - start for start, stop in parts) < len(pts):
+                progress.begin("scan", sum(stop - start for start, stop in parts))
                 timelines = [timeline(reader.scan_part(int(pts[start]), int(pts[stop - 1]))) for start, stop in parts]
                 if all(np.array_equal(one.pts, pts[slice(*part)]) for one, part in zip(timelines, parts)):
                     return with_picture(joined(timelines, parts, pts, reader.info.time_base))
+        progress.begin("scan", _expected_frames(reader))
         return with_picture(timeline(reader.scan(keep=True) if isinstance(reader, FileReader) else reader.scan()))
 
     def _field_delays(self) -> FieldDelays | None:
@@ -92,6 +93,16 @@ class ScanWithFields(Scan, Settings):
 
     def _field_delays(self) -> FieldDelays | None:
         return FieldDelays() if self.fields else None
+
+
+def _expected_frames(reader: Reader) -> int | None:
+    """How many a scan will find, unless the source is damaged."""
+    stamps = reader.stamps()
+    if not len(stamps):
+        return None
+    zero, base = reader.locate(stamps).zero, reader.info.time_base
+    start, stop = frames_between(reader.start or Fraction(0), reader.end, stamps, base, zero)
+    return stop - start
 
 
 def _around_masks(specs: Sequence[MaskSpec], groups: ClosedGroups, reader: FileReader) -> tuple[Range, ...]:

@@ -71,6 +71,8 @@ class Sam2:
                 earlier = [packed(mask) for _, mask in self._follow(footage, pictures, inside, before)]
                 yield from zip(before[::-1], map(unpacked, reversed(earlier)))
                 yield from self._follow(footage, pictures, inside, range(inside[0].frame, stop))
+            else:
+                footage.progress(stop - start)
 
     def _follow(
         self, footage: Footage, pictures: Pictures, keys: Sequence[KeyMask], frames: range

@@ -51,6 +51,8 @@ def track(footage: Footage, keys: Sequence[KeyMask]) -> Iterator[tuple[int, np.n
         if inside:
             inside = sorted(inside, key=lambda key: key.frame)
             yield from _track_shot(footage, pictures, known[nearest], inside, *shot)
+        else:
+            footage.progress(shot[1] - shot[0])
 
 
 def _found_in(footage: Footage, pictures: Pictures, recogniser: Recogniser, start: int, stop: int) -> list[KeyMask]:
@@ -63,7 +65,6 @@ def _found_in(footage: Footage, pictures: Pictures, recogniser: Recogniser, star
         similarity, mask = recogniser.search(view, places, LEAST_PART * view.grey.size)
         if similarity > best:
             best, found = similarity, [KeyMask(frame, _enlarged(mask, (footage.width, footage.height)))]
-        footage.progress(min(STEP, stop - frame))
     return found
 
 
@@ -73,16 +74,17 @@ def _track_shot(
     size = footage.width, footage.height
     exact = {key.frame: key.mask for key in keys}
     found: dict[int, bytes] = {}  # compressed: a long shot has many
+    twice = footage.for_step(0.5)  # between two keys
     for number, key in enumerate(keys):
         before = keys[number - 1].frame if number else start - 1
         after = keys[number + 1].frame if number + 1 < len(keys) else stop
-        earlier = _followed(footage, pictures, recogniser, key, range(key.frame - 1, before, -1))
+        earlier = _followed(twice if number else footage, pictures, recogniser, key, range(key.frame - 1, before, -1))
         if number:  # these frames were followed from the key before, too
             for frame, probable in earlier.items():
                 share = np.float32((frame - before) / (key.frame - before))
                 earlier[frame] = _packed(share * _unpacked(probable) + (1 - share) * _unpacked(found[frame]))
         found |= earlier
-        found |= _followed(footage, pictures, recogniser, key, range(key.frame + 1, after))
+        found |= _followed(twice if after < stop else footage, pictures, recogniser, key, range(key.frame + 1, after))
     for frame in range(start, stop):
         yield frame, exact[frame] if frame in exact else _enlarged(_unpacked(found[frame]), size)
 

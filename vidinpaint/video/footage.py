@@ -1,7 +1,5 @@
 """`open_footage`: a clip as a search for text and marks reads it."""
 
-from collections.abc import Callable
-
 import cv2
 import numpy as np
 
@@ -11,9 +9,7 @@ from vidinpaint.video.arrays.writer import rgb8
 from vidinpaint.video.readers import Reader
 
 
-def open_footage(
-    reader: Reader, pts: np.ndarray, shots: tuple[tuple[int, int], ...], progress: Callable[[int], None]
-) -> Footage:
+def open_footage(reader: Reader, pts: np.ndarray, shots: tuple[tuple[int, int], ...]) -> Footage:
     """The footage of an open reader, whose scan has found the time stamps pts int64 (T,) and the shots."""
     width, height = reader.info.shown_size
     base, turn = reader.info.time_base, reader.info.turn
@@ -30,7 +26,7 @@ def open_footage(
     has_chroma = reader.info.format.kind == "yuv"
     times = tuple((int(stamp) - int(pts[0])) * base for stamp in pts)
     begin = (int(pts[0]) - reader.locate(pts).zero) * base
-    return Footage(height, width, times, shots, rgb, grey, progress, begin, warmth=warmth if has_chroma else None)
+    return Footage(height, width, times, shots, rgb, grey, begin=begin, warmth=warmth if has_chroma else None)
 
 
 def grey8(clip: Clip) -> np.ndarray:

@@ -45,7 +45,7 @@ def find_floating(footage: Footage, frame: int, box: Box) -> list[Detection]:
 def _routes(footage: Footage, frame: int, box: Box) -> list[Route]:
     """What rests is only taken out if need be: a slow mark leaves a ghost in the usual picture."""
     for seen in footage, changes_of(footage):
-        route = _first_route(seen, frame, box)
+        route = _first_route(seen.for_step(0), frame, box)
         if route and outline(SteadyView(footage, [route], box)).any():
             edges = SteadyView(seen, [route], box).lasting
             found = _searched(seen, edges, range(len(footage)))

@@ -64,13 +64,16 @@ def find_marks(footage: Footage, find_lines: FindLines) -> list[Detection]:
 
     find_lines  finds the lines of text in a picture, by which marks tell themselves where nothing moves
     """
-    samples = take_samples(footage)
+    samples = take_samples(footage.for_step(0.2))
     view = view_of(footage, 0, len(footage), Box(0, 0, footage.width, footage.height))
     copies = tiled_marks(footage, samples, view)
+    footage.progress(0.1 * len(footage))
     found = [mark for mark in _steady_marks(footage, samples, find_lines, copies) if not is_held(mark, copies)]
     found += [rest for mark in found for rest in lingering(footage, mark)]
     found += copies
+    footage.progress(0.5 * len(footage))
     single, brief_copies = recognised_marks(footage, samples, view, found, find_lines)
+    footage.progress(0.2 * len(footage))
     found = [mark for mark in found + _confirmed(footage, single) if not is_held(mark, brief_copies)]
     return sorted(through_shots(footage, found) + brief_copies, key=lambda one: (one.start, one.box))
 

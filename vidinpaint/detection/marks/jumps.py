@@ -23,10 +23,12 @@ JUMP = 8  # frames between the end of a mark and the beginning of another one, u
 
 def in_sections(footage: Footage, search: Callable[[Footage], list[Detection]]) -> list[Detection]:
     """What the search finds in the whole footage; if that is long and marks jump in it, what it finds in its parts."""
+    is_long = footage.times[-1] >= LONG
+    footage = footage.for_step(0.5 if is_long else 1)  # the other half is for its sections
     found = search(footage)
     lasting = [one for one in found if one.frames() == (0, len(footage))]
     stays = [one for one in found if one not in lasting]
-    if footage.times[-1] < LONG or len(stays) < STAYS or all(one.box.overlaps(stays[0].box) for one in stays):
+    if not is_long or len(stays) < STAYS or all(one.box.overlaps(stays[0].box) for one in stays):
         return found
     parts = [one.later(start) for start, stop in _sections(footage) for one in search(footage.cut(start, stop))]
     kept = list(lasting)

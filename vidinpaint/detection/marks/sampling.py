@@ -39,7 +39,7 @@ def take_samples(footage: Footage) -> Samples:
     grey = np.empty((len(frames), max(1, footage.height // factor), max(1, footage.width // factor)), np.uint8)
     for index, frame in enumerate(frames):
         grey[index] = reduced(footage.grey(int(frame), int(frame) + 1)[0], factor)
-        footage.progress(int(frame))
+        footage.progress(total / len(frames))
     cuts = frozenset(int(np.searchsorted(frames, start)) for start, _ in footage.shots)
     return Samples(frames, grey, tuple(_blocks(frames, footage.shots)), factor, cuts)
 

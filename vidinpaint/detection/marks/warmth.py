@@ -19,4 +19,4 @@ def warmth_of(footage: Footage) -> Footage:
         pictures = (cv2.split(cv2.cvtColor(picture, cv2.COLOR_RGB2YCrCb)) for picture in footage.rgb(start, stop))
         return np.stack([cv2.addWeighted(red, 1, blue, -1, 128) for _, red, blue in pictures])
 
-    return replace(footage, grey=footage.warmth or of_rgb, progress=lambda _: None)
+    return replace(footage.for_step(0), grey=footage.warmth or of_rgb)

@@ -53,4 +53,4 @@ def wanted_frames(
         stop = min(start + CHUNK, len(footage))
         if wanted(start, stop):
             yield from enumerate(read(start, stop), start)
-            footage.progress(stop - start)
+        footage.progress(stop - start)

@@ -49,6 +49,7 @@ def read_lines(footage: Footage, found: Sequence[Detection]) -> list[Detection]:
         line, frame = found[number], found[number].middle
         part = _part(footage.rgb(frame, frame + 1)[0], line.at(frame).box)
         read[number] = replace(line, text=reader.text(part))
+        footage.progress(len(footage) / len(unread))
     return read
 
 

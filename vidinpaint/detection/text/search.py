@@ -72,9 +72,9 @@ def find_text(
     read     whether they get their `text`; a panel or an ornament gets that of its line. Default: False
     """
     search = SingleFrames(level_lines(find), lambda line: _counts(line, footage, only, without), GlyphNetwork())
-    still, chains, stays = _follow(footage, find, search.counts)
-    chains = with_comments(footage, overlays(chains, still), chains)
-    lines = _level_text(footage, still, chains, search, scene, read)
+    still, chains, stays = _follow(footage.for_step(0.3), find, search.counts)
+    chains = with_comments(footage.for_step(0), overlays(chains, still), chains)
+    lines = _level_text(footage.for_step(0.7), still, chains, search, scene, read)
     for view in views_of(footage, stays):
         lines += _slanted_text(footage, view, search, scene, read)
     return sorted(lines, key=lambda line: (line.start, line.box))
@@ -98,14 +98,15 @@ def _level_text(
     passed = {track for track in still if any(passes(chain, track) for chain in moving(*track.frames()))}
     slow = [track for track in still if track in passed and len(track.found) > 1]  # words move evenly as a line zooms
     still = [track for track in still if track not in passed and not _is_chance(track, footage)]
-    chains = with_credits(footage, chains, search)
+    chains = with_credits(footage.for_step(0), chains, search)
     still, slow = (without_moving(tracks, chains, footage) for tracks in (still, slow))
-    captions, others, restless = _resting_lines(footage, still, search, partial(place_in, footage), scene, read)
+    place_of = partial(place_in, footage)
+    captions, others, restless = _resting_lines(footage.for_step(0.45), still, search, place_of, scene, read)
     bands, chains = with_tickers(footage, chains)
-    others += [*bands, *moving_lines(footage, chains, search.network)]
-    titles = moving_titles(footage, [*restless, *slow], search, scene)
-    lines = [*in_every_frame(footage, captions, titles, others, search), *others]
-    return read_lines(footage, lines) if read else lines
+    others += [*bands, *moving_lines(footage.for_step(0.05), chains, search.network)]
+    titles = moving_titles(footage.for_step(0.05), [*restless, *slow], search, scene)
+    lines = [*in_every_frame(footage.for_step(0.45), captions, titles, others, search), *others]
+    return read_lines(footage.for_step(0), lines) if read else lines
 
 
 def _resting_lines(
@@ -140,7 +141,7 @@ def _resting_lines(
     near = _near(found)
     captions = [Caption(in_time(line, near(line)), *styles[line]) for line in found if line in styles]
     if read:
-        lines = read_lines(footage, [caption.line for caption in captions])
+        lines = read_lines(footage.for_step(0), [caption.line for caption in captions])
         captions = [replace(caption, line=line) for caption, line in zip(captions, lines)]
     return captions, [in_time(line, near(line)) for line in found if line not in styles], _without(still, settled)
 
@@ -233,12 +234,12 @@ def _lines(
         others: list[Track] = []
         for plane in sorted({track.plane for track in tracks}):
             shown = [track for track in tracks if track.plane == plane]
-            for seen in looks_at(in_plane(footage, plane), shown, activity):
+            for seen in looks_at(in_plane(footage, plane).for_step(len(shown) / len(tracks)), shown, activity):
                 look = whole_line(seen, find)
                 start, stop, visibility = timed(look, footage.shots)
                 others += look.track.beside(start, stop)
                 yield look, start, stop, visibility
-        tracks = others
+        tracks, footage = others, footage.for_step(0)  # the few lines beside them take little time
 
 
 def _is_chance(track: Track, footage: Footage) -> bool:

@@ -28,18 +28,20 @@ def in_every_frame(
     others  what else is masked
     """
     highlights = Highlights()
-    captions, highlighted, on_panels = _in_colour(footage, captions, highlights)
-    panels = dict(own_panels(footage, on_panels, captions))
+    captions, highlighted, on_panels = _in_colour(footage.for_step(0.25), captions, highlights)
+    panels = dict(own_panels(footage.for_step(0.05), on_panels, captions))
     highlighted = [caption for caption in highlighted if caption not in panels]
     captions = [replace(one, line=panels[one].at_rest) if one in panels else one for one in captions]
     captions = with_paragraphs(footage, captions, list(panels))
-    titles = [replace(title, line=with_glow(title.line, picture)) for title, picture in _in_middle(footage, titles)]
+    in_middle = _in_middle(footage.for_step(0), titles)
+    titles = [replace(title, line=with_glow(title.line, picture)) for title, picture in in_middle]
     lines = [caption.line for caption in captions]
-    ends = [*entrances_and_exits(footage, captions), *(end for one in panels.values() for end in one.on_its_way)]
-    ends += ornaments(footage, captions, ends)
-    letters = uncovered_letters(footage, [*captions, *titles], [*others, *ends], search)
+    ends = [*entrances_and_exits(footage.for_step(0.25), captions)]
+    ends += [end for one in panels.values() for end in one.on_its_way]
+    ends += ornaments(footage.for_step(0.1), captions, ends)
+    letters = uncovered_letters(footage.for_step(0.35), [*captions, *titles], [*others, *ends], search)
     moving = [title.line for title in titles]
-    return [*lines, *moving, *ends, *letters, *highlights.in_all_frames(footage, highlighted)]
+    return [*lines, *moving, *ends, *letters, *highlights.in_all_frames(footage.for_step(0), highlighted)]
 
 
 def _in_colour(
@@ -63,3 +65,4 @@ def _in_middle(footage: Footage, captions: list[Caption]) -> Iterator[tuple[Capt
     """Each with uint8 (H, W, 3) RGB, the frame in the middle of its time; in the order of these."""
     for caption in sorted(captions, key=lambda caption: caption.line.middle):
         yield caption, footage.rgb(caption.line.middle, caption.line.middle + 1)[0]
+        footage.progress(len(footage) / len(captions))

@@ -39,10 +39,10 @@ def moving_titles(footage: Footage, tracks: list[Track], search: SingleFrames, s
 def _with_pictures(ways: list[Way], footage: Footage) -> Iterator[tuple[Way, np.ndarray]]:
     """Each way with uint8 (T, h, w), its picture in all of its frames; the clip is read once for each plane."""
 
-    def of_plane(plane: int, ways: list[Way]) -> Iterator[tuple[Way, np.ndarray]]:
-        seen, wanted = in_plane(footage, plane), [way.frames for way in ways]
-        for number, grey in gather(seen, wanted, lambda number, _, grey: ways[number].picture(grey)):
-            yield ways[number], grey
+    def of_plane(plane: int, shown: list[Way]) -> Iterator[tuple[Way, np.ndarray]]:
+        seen, wanted = in_plane(footage, plane).for_step(len(shown) / len(ways)), [way.frames for way in shown]
+        for number, grey in gather(seen, wanted, lambda number, _, grey: shown[number].picture(grey)):
+            yield shown[number], grey
 
     for plane in sorted({way.plane for way in ways}):
         yield from of_plane(plane, [way for way in ways if way.plane == plane])

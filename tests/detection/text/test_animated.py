@@ -122,6 +122,19 @@ def test_other_text_stays_if_it_was_there_before_comes_later_or_is_to_be_kept(se
     assert not uncovered_letters(second_line, captions, [], lower)
 
 
+@pytest.mark.parametrize("light", [True, False], ids=["light letters", "dark letters"])
+def test_an_outline_before_ground_of_the_letters_colour_is_no_letter_but_one_that_moves_into_it_is(light: bool) -> None:
+    def picture(ground: int, x: int) -> np.ndarray:
+        grey = np.full((60, 80), ground, np.uint8)
+        grey[16:44, x - 4 : x + 10], grey[20:40, x : x + 6] = 0, 255
+        return grey if light else 255 - grey
+
+    mask = dilate(picture(128, 30) != picture(128, 30)[0, 0], 1)
+    edges = LetterEdges.of(picture(128, 30) / 1, mask)
+    assert not edges.found(picture(255, 30), mask).any()
+    assert edges.found(picture(128, 33), mask).any()
+
+
 def test_runs_are_handed_over_as_they_end() -> None:
     parts = (Detection("text", t, t + 1, Box(0, 0, 1, 1), np.ones((1, 1), bool), 1) for t in range(9999) if t != 3)
     runs = in_runs(parts)

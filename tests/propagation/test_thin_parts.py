@@ -39,3 +39,9 @@ def test_under_a_subtitle_on_something_that_no_other_frame_shows_stripes_go_on()
     truth, masks = np.stack([texture(H, W)] * T), subtitle()
     truth[2:-2, 140:220] = (np.arange(80) // 6 % 2 * 0.6 + 0.2)[:, None, None]
     assert np.abs(inpainted(truth, masks) - truth)[masks].mean() < 0.08  # a smooth fill errs by 0.25
+
+
+def test_lines_that_are_others_in_every_frame_go_on_under_a_subtitle() -> None:
+    truth, masks = np.stack([texture(H, W)] * T), subtitle()
+    truth[:, 150:210] = np.random.default_rng(0).uniform(0.1, 0.9, (T, 15, 1, 1)).repeat(4, 1)
+    assert np.abs(inpainted(truth, masks) - truth)[masks].mean() < 0.115  # 0.09; a smooth fill errs by 0.14

@@ -45,6 +45,7 @@ from vidinpaint.video.pixels.colour import luma_of, rgb_from_planes
 DISTURBED = 0.05  # share of a mask that something passes, at which a frame counts half as a key frame
 BLURRED = 0.9  # by which a blurred frame counts less
 PATCHES, MOVING_PATCHES, LINES = "patchmatch", "video_patchmatch", "coherence"
+QUICK_LINES = {"rounds": 2, "tolerance": 1e-3}  # as good in cracks as the defaults, in 60 % of the time
 AT_ONCE, MAX_AT_ONCE = 4, 1_000_000  # key frames that are synthesised at the same time, and their pixels
 MAX_MOVING = 1_000_000  # pixels of all frames of a crop whose motion is synthesised; a core takes two minutes
 
@@ -67,7 +68,7 @@ class Inpaint(UsesInpainters):
         5, "Least distance of further key frames where flow leads nowhere; 0: none, which is faster.",
         low=0, unit="frames",
     )  # fmt: skip
-    remainder_method: str = setting(LINES, "Inpainter for cracks that remain; not under subtitles.")
+    remainder_method: str = setting(LINES, "Inpainter for cracks that remain.")
     name: ClassVar[str] = "inpaint"
     phase: ClassVar[Phase] = "compute"
     changes: ClassVar[str] = "propagated"
@@ -118,13 +119,14 @@ class Inpaint(UsesInpainters):
         """Changes the pixels of the canvas, between whose frames the flow is."""
         is_rough = flow.step > 1 and not (is_thin or flow.background)
         several = key_frames if flow.background else key_frames.fleeting(is_rough)
-        remainder = image_synthesis(self.remainder_method, self.options, 1.0)
+        options = {**self.options, LINES: {**QUICK_LINES, **self.options.get(LINES, {})}}
+        remainder = image_synthesis(self.remainder_method, options, 1.0)
         at_once = several.at_once if is_thread_safe(remainder) else 1
         if is_rough and propagated.block == 1:
             remainder = partial(at_half_size, remainder)
         preference = key_frames.preference() * _calm(propagated, flow) * _sharp(propagated, key_frames.clip)
         origin = synthesise_remaining(
-            propagated.pixels, propagated.unfilled, flow, key_frames, None if is_subtitle else remainder,
+            propagated.pixels, propagated.unfilled, flow, key_frames, remainder,
             propagated.doubted, preference, propagated.strain, propagated.luma,
             0 if is_subtitle else self.spacing, at_once, several,
         )  # fmt: skip

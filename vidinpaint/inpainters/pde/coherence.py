@@ -40,7 +40,6 @@ class Coherence(CoarseToFine):
     """Diffusion along lines: joins lines and stripes across thin and medium masks."""
 
     max_depth: ClassVar[float] = 16.0
-    tolerance: ClassVar[float] = 1e-4  # of colours in [0, 1]: all errors add up to less than half a level of 8 bits
 
     alpha: float = setting(
         0.001, "Diffusivity across structures, relative to that along them; 1 is `harmonic`.", low=0.0001, high=1
@@ -52,6 +51,9 @@ class Coherence(CoarseToFine):
         2.0, "Standard deviation of the window that directions are measured in.", low=0.5, high=20, unit="pixels"
     )
     rounds: int = setting(3, "Rounds of measuring directions and diffusing along them, at each size.", low=1, high=100)
+    tolerance: float = setting(  # the default: all errors add up to less than half a level of 8 bits
+        1e-4, "Largest step at which a round ends, colours in [0, 1].", low=1e-9, high=0.1
+    )
 
     def margin(self, height: int, width: int) -> int:
         return 8 + 3 * round(self.scale)

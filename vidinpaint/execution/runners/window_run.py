@@ -104,6 +104,7 @@ class WindowRun:
         done = self._merge(values, crops, self._neighbours(window, LEAST_PATIENCE + PATIENCE * (monotonic() - began)))
         if self.inspect:
             self.inspect(window, done, canvases, check)
+        self.progress.stage("encode")  # until the next window is computed
         return {name: done[name] for name in {"window", *self.graph.reads("write")}}
 
     def _release(self, window: Window) -> None:

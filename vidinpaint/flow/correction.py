@@ -7,8 +7,6 @@ for Video Inpainting, section 3.3, whose network also begins with an interpolate
 """
 
 from collections.abc import Sequence
-from functools import cache
-from threading import get_ident
 
 import cv2
 import numpy as np
@@ -42,7 +40,7 @@ def correct_flow(
     """
     pairs = np.flatnonzero(~still).tolist()
     fields = fields_of(forward, backward, frames, masks, pairs)
-    network_of = cache(lambda thread: TiledNetwork(MOTION, "our network 'motion'", CHANNELS, COUNT + 2))
+    network = TiledNetwork(MOTION, "our network 'motion'", CHANNELS, COUNT + 2)
 
     def correct(pair: int) -> None:
         """The network sees each direction in turn, and the other one follows: both gain only a tenth more."""
@@ -50,7 +48,7 @@ def correct_flow(
         field, back = fields[way][number], fields[1 - way][-1 - number]
         if box := _box_to_correct(field):
             given, change = network_input(fields[way], fields[1 - way], number, box), np.zeros_like(field.own)
-            change[box.slices] = _weighed(given, network_of(get_ident())(given), field.hidden[box.slices])
+            change[box.slices] = _weighed(given, network(given), field.hidden[box.slices])
             add_in_blocks((forward, backward)[way][pairs[pair]], change)
             add_in_blocks((backward, forward)[way][pairs[pair]], _following(back, field.velocity, change))
 

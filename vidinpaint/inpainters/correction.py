@@ -29,12 +29,12 @@ def correction(weights: Weights, picture: np.ndarray, other: np.ndarray, mask: n
     Raises WeightsError if the network's file is damaged.
     """
     change, size = np.zeros_like(picture), mask.shape[::-1]
-    with one_opencv_thread():  # loaded for each call, in 10 ms: one that is kept holds on to its memory
-        network = TiledNetwork(weights, f"our network '{weights.method}'", CHANNELS, 3)
-        for part in _parts(mask, Box(0, 0, *size)):
-            seen = part.expanded(MARGIN, MARGIN, *size)
+    network = TiledNetwork(weights, f"our network '{weights.method}'", CHANNELS, 3)  # 10 ms; a kept one holds memory
+    for part in _parts(mask, Box(0, 0, *size)):
+        seen = part.expanded(MARGIN, MARGIN, *size)
+        with one_opencv_thread():
             given, unit = network_input(picture[seen.slices], other[seen.slices], mask[seen.slices])
-            change[part.slices] = network(given)[part.within(seen).slices] * per_channel(unit * mask[part.slices])
+        change[part.slices] = network(given)[part.within(seen).slices] * per_channel(unit * mask[part.slices])
     return change
 
 

@@ -61,7 +61,7 @@ def mean_matte(statistics: np.ndarray, allowed: np.ndarray) -> Matte:
 
 
 def matte_network() -> TiledNetwork:
-    """For one thread at a time. Raises WeightsError if its file is damaged."""
+    """Raises WeightsError if its file is damaged."""
     return TiledNetwork(MATTE, "our network for mattes", CHANNELS + 1, RESULTS)
 
 

@@ -5,8 +5,6 @@ frames and of the picture beside the mark against it. It was trained on imposed 
 (`benchmarks/train_restoration.py`).
 """
 
-import threading
-
 import numpy as np
 
 from vidinpaint.marks.evidence import CHANNELS, Evidence, FindFlow
@@ -23,13 +21,6 @@ RESTORATION = Weights(
 MARGIN = 4  # pixels around the mark that the network sees
 
 
-class _Networks(threading.local):
-    """Each thread gets its own."""
-
-    def __init__(self) -> None:
-        self.own = TiledNetwork(RESTORATION, "our network for restoration", CHANNELS, 4)
-
-
 def restore(
     marked: np.ndarray, unblended: np.ndarray, deviation: np.ndarray, template: Template, find_flow: FindFlow | None
 ) -> tuple[np.ndarray, np.ndarray]:
@@ -43,11 +34,12 @@ def restore(
     if around is None:
         return pixels, result
     box = around.expanded(MARGIN, MARGIN, *changed.shape[:0:-1])
-    evidence, networks = Evidence(marked, unblended, deviation, template, find_flow), _Networks()
+    evidence = Evidence(marked, unblended, deviation, template, find_flow)
+    network = TiledNetwork(RESTORATION, "our network for restoration", CHANNELS, 4)
 
     def restore_frame(t: int) -> None:
         seen, part = evidence.of_frame(t, box), (t, *box.slices)
-        found = networks.own(seen)
+        found = network(seen)
         pixels[part] = pixels_where(changed[part], np.clip(seen[..., :3] + found[..., :3], 0, 1), pixels[part])
         result[part] = changed[part] * np.exp(np.minimum(found[..., 3], 0))
 

@@ -1,6 +1,6 @@
 """`in_threads` calls a function for many items at once, `stacked` and `frame_by_frame` make arrays of the results;
-`alongside` computes one result meanwhile; `made_ahead` makes items before they are asked for; `one_opencv_thread` makes
-OpenCV leave threads to the caller.
+`few_at_once` does so for a stream of items; `alongside` computes one result meanwhile; `made_ahead` makes items before
+they are asked for; `one_opencv_thread` makes OpenCV leave threads to the caller.
 
 The threads are kept, since starting them would take longer than most calls do, of which a clip needs tens of thousands.
 The calling thread works, too, and waits only for calls that have begun: so they may be nested.
@@ -15,6 +15,7 @@ from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import Future, ThreadPoolExecutor, wait
 from contextlib import contextmanager
 from functools import cache
+from itertools import islice
 from threading import Lock
 from typing import TypeVar
 
@@ -24,6 +25,7 @@ import numpy as np
 
 _Item = TypeVar("_Item")
 _Result = TypeVar("_Result")
+FEW = 4  # items of a stream that are held at a time
 
 
 def in_threads(function: Callable[[_Item], _Result], items: Iterable[_Item]) -> list[_Result]:
@@ -34,6 +36,12 @@ def in_threads(function: Callable[[_Item], _Result], items: Iterable[_Item]) -> 
     """
     with one_opencv_thread():
         return shared_out(function, items)
+
+
+def few_at_once(function: Callable[[_Item], _Result], items: Iterator[_Item]) -> Iterator[_Result]:
+    """As `in_threads`, for more items than memory would hold. No item is made while the function runs."""
+    while results := in_threads(function, list(islice(items, FEW))):
+        yield from results
 
 
 def stacked(function: Callable[[_Item], np.ndarray], items: Iterable[_Item]) -> np.ndarray:

@@ -13,7 +13,7 @@ TILE, OVERLAP = 512, 64  # pixels: large pictures are looked at in parts, which 
 
 
 class TiledNetwork:
-    """Takes float32 (H, W, inputs), returns float32 (H, W, results). For one thread at a time."""
+    """Takes float32 (H, W, inputs), returns float32 (H, W, results). Several threads may call it at once."""
 
     def __init__(self, weights: Weights, name: str, inputs: int, results: int) -> None:
         """name: what it is, for messages. Raises WeightsError if its file is damaged."""

@@ -2,7 +2,7 @@
 
 import math
 from dataclasses import dataclass, field
-from itertools import pairwise
+from itertools import compress, pairwise
 
 import cv2
 import numpy as np
@@ -15,6 +15,7 @@ from vidinpaint.detection.text.planes import high_frequencies
 from vidinpaint.detection.text.probability_map import Found
 from vidinpaint.detection.text.samples import Track
 from vidinpaint.numerics.correlation import correlation
+from vidinpaint.numerics.threads import in_threads
 
 ALIKE = (
     0.6  # correlation from which a line is found again at another place: higher than at the same one, as many are tried
@@ -122,10 +123,10 @@ class MovingLinker:
         grey = cv2.cvtColor(picture, cv2.COLOR_RGB2GRAY)
         found = rows(found)
         boxes = [line.box for line in found]
+        goes_on = in_threads(lambda active: self._follow(*active, frame, grey, boxes), self._active)
         self._active = [
             (chain, high_frequencies(grey[chain.places[-1][1].slices], look.shape[0]))
-            for chain, look in self._active
-            if self._follow(chain, look, frame, grey, boxes)
+            for chain, look in compress(self._active, goes_on)
         ]
         for line in found:
             for box in _new_parts(line.box, [chain.places[-1][1] for chain, _ in self._active]):

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from functools import partial
+from typing import NamedTuple
 
 import numpy as np
 
@@ -52,13 +53,23 @@ from vidinpaint.detection.text.timing import timed
 from vidinpaint.detection.text.titles.find import moving_titles
 from vidinpaint.detection.text.titles.ways import SURE, WIDE
 from vidinpaint.detection.text.whole_lines import whole_line
-from vidinpaint.numerics.threads import made_ahead
+from vidinpaint.numerics.threads import few_at_once, made_ahead
 
 ROUNDS = 3  # of looking for short words beside those that were found, each of which may tell of another one
 LONG = 2.0  # seconds in which a letter would have been found more than once
 SEVERAL = 0.8  # seconds of which three frames are sampled
 TALLEST = 0.2  # of the frame's height; what is higher is no line of subtitles or credits
 TALLEST_TITLE, CERTAIN = 1 / 3, 0.97  # the same of a title, and the score of the detector that such a line needs
+
+
+class _Line(NamedTuple):
+    """beside: see `Track.beside`; frames, visibility: see `timed`; glyphs: None if it has no strokes."""
+
+    beside: list[Track]
+    look: Look
+    frames: Range
+    visibility: np.ndarray
+    glyphs: Glyphs | None
 
 
 def find_text(
@@ -119,11 +130,8 @@ def _resting_lines(
     during = by_time(still, Track.frames)
     activity = Activity(footage, still)
     found, unsure, settled, styles = [], [], [], {}
-    for seen, start, stop, visibility in _lines(footage, still, search.find, activity):
-        with_glyphs = partial(_with_glyphs, footage, search.network, visibility, (start, stop), during(start, stop))
-        look, glyphs = with_glyphs(seen)
-        if glyphs and not scene and (box := steady_part(look, glyphs, search.find)):
-            look, glyphs = with_glyphs(replace(seen, track=replace(seen.track, box=box)))
+    examine = partial(_examined, footage, search, during, scene)
+    for _, look, (start, stop), visibility, glyphs in _lines(footage, still, examine, activity):
         if glyphs is None:
             continue
         line = Detection("text", start, stop, *trimmed(look.box, glyphs.mask), look.track.confidence)
@@ -144,6 +152,19 @@ def _resting_lines(
         lines = read_lines(footage.for_step(0), [caption.line for caption in captions])
         captions = [replace(caption, line=line) for caption, line in zip(captions, lines)]
     return captions, [in_time(line, near(line)) for line in found if line not in styles], _without(still, settled)
+
+
+def _examined(
+    footage: Footage, search: SingleFrames, during: Callable[[int, int], list[Track]], scene: bool, part: Look
+) -> _Line:
+    """The whole line of which a part was found, with its time and its pixels; during: the tracks of some frames."""
+    seen = whole_line(part, search.find)
+    start, stop, visibility = timed(seen, footage.shots)
+    with_glyphs = partial(_with_glyphs, footage, search.network, visibility, (start, stop), during(start, stop))
+    look, glyphs = with_glyphs(seen)
+    if glyphs and not scene and (box := steady_part(look, glyphs, search.find)):
+        look, glyphs = with_glyphs(replace(seen, track=replace(seen.track, box=box)))
+    return _Line(seen.track.beside(start, stop), look, (start, stop), visibility, glyphs)
 
 
 def _with_glyphs(
@@ -227,18 +248,17 @@ def _near(lines: list[Detection]) -> Callable[[Detection], list[Detection]]:
 
 
 def _lines(
-    footage: Footage, tracks: list[Track], find: FindLines, activity: Activity
-) -> Iterator[tuple[Look, int, int, np.ndarray]]:
-    """What is seen of each line, with the frames that show it, start:stop, and its visibility, see `timed`."""
+    footage: Footage, tracks: list[Track], examine: Callable[[Look], _Line], activity: Activity
+) -> Iterator[_Line]:
+    """The line of each track, and the others that were taken for the same."""
     while tracks:
         others: list[Track] = []
         for plane in sorted({track.plane for track in tracks}):
             shown = [track for track in tracks if track.plane == plane]
-            for seen in looks_at(in_plane(footage, plane).for_step(len(shown) / len(tracks)), shown, activity):
-                look = whole_line(seen, find)
-                start, stop, visibility = timed(look, footage.shots)
-                others += look.track.beside(start, stop)
-                yield look, start, stop, visibility
+            looks = looks_at(in_plane(footage, plane).for_step(len(shown) / len(tracks)), shown, activity)
+            for line in few_at_once(examine, looks):
+                others += line.beside
+                yield line
         tracks, footage = others, footage.for_step(0)  # the few lines beside them take little time
 
 

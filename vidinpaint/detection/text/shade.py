@@ -15,6 +15,7 @@ from vidinpaint.detection.text.looks import Look
 from vidinpaint.detection.text.planes import core
 from vidinpaint.detection.text.steps import Steps, steps
 from vidinpaint.detection.text.timing import FULL
+from vidinpaint.numerics.median import median
 
 FRAMES = 12  # of those with the line and of those without it, that are looked at
 LONG = 0.7  # mean evidence along the upper or the lower side, from which there is a box
@@ -180,7 +181,7 @@ def _room(look: Look, text: Box, others: list[Box]) -> _Room:
 
 def _ground(rows: np.ndarray, text: Box) -> np.ndarray:
     """bool (w,): the columns that show no letters in the rows uint8 (n, h, w) of the line."""
-    contrast = np.ptp(np.median(rows, axis=0), axis=0)
+    contrast = np.ptp(median(rows.astype(np.float32)), axis=0)
     return np.asarray(contrast < GROUND * np.quantile(contrast[text.x : text.x + text.width], 0.8))
 
 

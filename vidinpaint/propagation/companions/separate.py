@@ -6,9 +6,6 @@ added to a tight mask also bites into the companion. A small network chooses amo
 paints nothing; it was trained by `benchmarks/train_companions.py`.
 """
 
-from functools import cache
-from threading import get_ident
-
 import cv2
 import numpy as np
 
@@ -44,7 +41,7 @@ def separate_companions(draft: Draft, block: int) -> None:
         return
     sampled = np.ascontiguousarray(inpainted[:, :: ground.step, :: ground.step])
     nearness = companion_nearness(ground.speed > 0, sampled, ground.step / block)
-    network_of = cache(lambda thread: TiledNetwork(COMPANIONS, "our network 'companions'", CUES, PICTURES))
+    network = TiledNetwork(COMPANIONS, "our network 'companions'", CUES, PICTURES)
 
     def separated(t: int) -> tuple[np.ndarray, np.ndarray]:
         """The flat places that change, and their colours."""
@@ -52,7 +49,7 @@ def separate_companions(draft: Draft, block: int) -> None:
         changes = share > 0
         box = _box_around(changes, block)
         pictures, cues = choices_in(draft, ground, t, box, block)
-        change = _change(pictures, network_of(get_ident())(cues), draft.written[t, *box.slices], block)
+        change = _change(pictures, network(cues), draft.written[t, *box.slices], block)
         old, change = (pixels_in(each, changes[box.slices]) for each in (pictures[RESULT], change))
         return np.flatnonzero(changes), old + per_channel(share[changes]) * change
 

@@ -3,9 +3,6 @@
 It was trained on shadows and reflections that were drawn into clips (`benchmarks/train_shadows.py`).
 """
 
-from functools import cache
-from threading import get_ident
-
 import numpy as np
 
 from vidinpaint.numerics.threads import in_threads, stacked
@@ -23,13 +20,13 @@ def shadow_probabilities(features: ShadowFeatures) -> np.ndarray | None:
 
     Raises WeightsError for a damaged file.
     """
-    network_of = cache(lambda thread: TiledNetwork(SHADOWS, "our network 'shadows'", CHANNELS, 1))
+    network = TiledNetwork(SHADOWS, "our network 'shadows'", CHANNELS, 1)
 
     def of_frame(t: int) -> np.ndarray:
         planes = features.of_frame(t)
         above = -planes.shape[1] % STRIDE  # a dark last row that was repeated would look like a shadow
         padded = np.pad(planes, ((0, 0), (above, 0), (0, 0)), "edge")
-        logits = network_of(get_ident())(np.moveaxis(padded, 0, 2))[above:, :, 0]
+        logits = network(np.moveaxis(padded, 0, 2))[above:, :, 0]
         return np.asarray((1 + np.tanh(logits / 2)) / 2 * (1 - planes[OBJECT]))
 
     frames = range(len(features.centres))

@@ -15,10 +15,11 @@ from vidinpaint.core.window import Box
 from vidinpaint.detection.detection import Detection, trimmed
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.text.animated.caption import Caption
-from vidinpaint.detection.text.animated.runs import joined
+from vidinpaint.detection.text.animated.runs import Run, joined
 from vidinpaint.detection.text.captions import around
 from vidinpaint.detection.text.gathering import gather
 from vidinpaint.numerics.morphology import dilate
+from vidinpaint.numerics.threads import few_at_once
 
 LONGEST = 0.5  # seconds
 REACH = 3.0, 2.5  # heights of a line beside its box, and above and below it, in which it is looked for
@@ -46,12 +47,14 @@ def entrances_and_exits(footage: Footage, captions: list[Caption]) -> list[Detec
             yield list(takewhile(is_free, frames[:reach]))
 
     ends = [(caption, frames) for caption in captions for frames in away(caption) if frames]
-    wanted, found = [sorted([caption.line.middle, *frames]) for caption, frames in ends], []
+    wanted = [sorted([caption.line.middle, *frames]) for caption, frames in ends]
     seen = [around(caption.line.box, REACH, footage.width, footage.height) for caption, _ in ends]
-    for end, grey in gather(footage, wanted, lambda end, _, grey: grey[seen[end].slices].copy()):
-        run = sorted(_followed(*ends[end], seen[end], dict(zip(wanted[end], grey))), key=Detection.frames)
-        found += [joined(run)] if run else []
-    return found
+
+    def run_of(end: int, grey: np.ndarray) -> Run:
+        return sorted(_followed(*ends[end], seen[end], dict(zip(wanted[end], grey))), key=Detection.frames)
+
+    parts = gather(footage, wanted, lambda end, _, grey: grey[seen[end].slices].copy())
+    return [joined(run) for run in few_at_once(lambda one: run_of(*one), parts) if run]
 
 
 def _letters(caption: Caption) -> Box:

@@ -26,6 +26,7 @@ KINDS: dict[str, tuple[str, dict[str, Any]]] = {
     "edgeconnect": ("edgeconnect", {"width": 4, "blocks": 1}),
     "glcic": ("glcic", {"width": 4}),
     "lama": ("lama", {"width": 4, "blocks": 1}),
+    "mae_patchmatch": ("masked_autoencoder", {"width": 64, "depth": 1, "decoder_width": 32, "decoder_depth": 1}),
     "contextual_attention": ("attention_generator", {"width": 4}),
 }
 """Method -> name and settings of its network."""

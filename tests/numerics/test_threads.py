@@ -11,7 +11,7 @@ from concurrent.futures import ThreadPoolExecutor
 import numpy as np
 import pytest
 
-from vidinpaint.numerics.threads import _submitted, frame_by_frame, made_ahead
+from vidinpaint.numerics.threads import FEW, _submitted, few_at_once, frame_by_frame, made_ahead
 
 
 def test_frame_by_frame_equals_one_call() -> None:
@@ -23,6 +23,14 @@ def test_frame_by_frame_equals_one_call() -> None:
 
     for one, whole in zip(frame_by_frame(both, frames, factor), both(frames, factor)):
         np.testing.assert_array_equal(one, whole)
+
+
+def test_of_a_stream_only_few_items_are_made_before_their_results_are_taken() -> None:
+    items = iter(range(11))
+    results = few_at_once(lambda item: item or None, items)
+    assert next(results) is None
+    assert next(items) == FEW
+    assert list(results) == [item for item in range(1, 11) if item != FEW]
 
 
 def test_items_made_ahead_come_in_order_and_then_the_error() -> None:

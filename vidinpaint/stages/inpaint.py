@@ -44,7 +44,7 @@ from vidinpaint.video.pixels.colour import luma_of, rgb_from_planes
 
 DISTURBED = 0.05  # share of a mask that something passes, at which a frame counts half as a key frame
 BLURRED = 0.9  # by which a blurred frame counts less
-PATCHES, MOVING_PATCHES, LINES = "patchmatch", "video_patchmatch", "coherence"
+PATCHES, LED_PATCHES, MOVING_PATCHES, LINES = "patchmatch", "mae_patchmatch", "video_patchmatch", "coherence"
 QUICK_LINES = {"rounds": 2, "tolerance": 1e-3}  # as good in cracks as the defaults, in 60 % of the time
 AT_ONCE, MAX_AT_ONCE = 4, 1_000_000  # key frames that are synthesised at the same time, and their pixels
 MAX_MOVING = 1_000_000  # pixels of all frames of a crop whose motion is synthesised; a core takes two minutes
@@ -142,7 +142,7 @@ class Inpaint(UsesInpainters):
         Flow leads nowhere there, so that only what reference frames show is kept. Thin masks need no motion.
         """
         inpainted = completed.inpainted
-        if self.method != PATCHES or not self.moving_textures or (inpainted != inpainted[0]).any():
+        if self.method not in (PATCHES, LED_PATCHES) or not self.moving_textures or (inpainted != inpainted[0]).any():
             return completed
         again = inpainted & ~(propagated.unfilled & completed.is_from(Source.PROPAGATED))
         if propagated.thin is not None:

@@ -19,6 +19,7 @@ from vidinpaint.weights.layouts import (
     i3d,
     inception,
     lama,
+    masked_autoencoder,
     partial_unet,
     raft,
 )
@@ -38,6 +39,7 @@ LAYOUTS = (
     classifiers.VGG16,
     guided_diffusion.LAYOUT,
     *lama.LAYOUTS,
+    masked_autoencoder.LAYOUT,
     inception.LAYOUT,
     i3d.LAYOUT,
     raft.ORIGINAL,

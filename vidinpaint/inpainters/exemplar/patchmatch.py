@@ -34,6 +34,7 @@ import cv2
 import numba
 import numpy as np
 
+from vidinpaint.core.canvas import InpaintImage
 from vidinpaint.core.progress import report_progress
 from vidinpaint.core.settings import setting
 from vidinpaint.inpainters.curation import CURATION, curated
@@ -176,9 +177,10 @@ class PatchMatch(ImageInpainter, Learned):
 
 @dataclass(frozen=True)
 class CuratedPatches(ImageInpainter):
-    """What a `PatchMatch` finds along `corrected_lines`, `curated`; without repeats, which the network has not seen."""
+    """What a `PatchMatch` finds along a sketch, `curated`; without repeats, which that network has not seen."""
 
     method: PatchMatch
+    sketch: InpaintImage = corrected_lines
 
     def margin(self, height: int, width: int) -> int:
         return NEARBY + min(height, width)
@@ -189,7 +191,7 @@ class CuratedPatches(ImageInpainter):
             image, mask = bridge_lines(image, mask)
         if not mask.any():
             return image
-        lines = corrected_lines(image, mask)
+        lines = self.sketch(image, mask)
         guide = line_guide(image, mask, lines) if self.method.lines else None
         return curated(np.clip(self.method.inpaint_guided(image, mask, guide, EXTRA_RADIUS), 0, 1), mask, lines)
 

@@ -1,0 +1,82 @@
+"""PatchMatch led by a masked autoencoder, which has learned from a million photos how things go on.
+
+Lines are continued as for `patchmatch`. In deep parts of the mask the network then draws the shapes anew, and patches
+of the image give them texture. Thin masks get no network.
+
+When to use: large masks that no frame looks behind, across people, vehicles or buildings. Cost: that of `patchmatch`,
+about a second for each region, and 1 GB of memory. Sources: He 2022, Masked Autoencoders Are Scalable Vision Learners;
+Zhang 2022, Inpainting at Modern Camera Resolution by Guided PatchMatch with Auto-Curation, section 3.
+"""
+
+from dataclasses import dataclass
+from functools import partial
+from pathlib import Path
+from typing import ClassVar
+
+import numpy as np
+
+from vidinpaint.core.settings import setting
+from vidinpaint.inpainters.exemplar.line_guide import corrected_lines
+from vidinpaint.inpainters.exemplar.patchmatch import CuratedPatches, PatchMatch
+from vidinpaint.inpainters.exemplar.plain_bars import continue_bars
+from vidinpaint.inpainters.exemplar.repeats import with_repeats
+from vidinpaint.inpainters.interface import inpaint_array
+from vidinpaint.inpainters.learned.predicted_shapes import with_predicted_shapes
+from vidinpaint.weights.catalogue import Weights, find
+from vidinpaint.weights.running import (
+    deterministic,
+    device_named,
+    loaded_network,
+    one_torch_thread,
+    require_torch,
+    unavailable_reason,
+)
+
+VIT_MAE_BASE = Weights(
+    "vit-mae-base",
+    "mae_patchmatch",
+    "vit-mae-base/model.safetensors",
+    "the masked autoencoder of Meta AI, ViT-B: ImageNet",
+    "https://huggingface.co/facebook/vit-mae-base",
+    "Apache-2.0 on that page, but CC BY-NC 4.0 in the authors' repository",
+)
+
+
+@dataclass(frozen=True)
+class MaePatchMatch(PatchMatch):
+    """Learned: PatchMatch along the shapes that a masked autoencoder predicts, for large masks."""
+
+    views: int = setting(4, "Runs of the network for each region, whose mean is taken.", low=1, high=32)
+    weights: str = setting("", "A name that `vidinpaint models` lists, or a file; empty: the first installed.")
+    device: str = setting("auto", "Device of the network: auto, cpu, cuda, cuda:1 ...")
+
+    known_weights: ClassVar[tuple[Weights, ...]] = (VIT_MAE_BASE,)
+    pull: ClassVar[float] = 0.6  # its shapes deserve more trust than lines
+
+    def unavailable_reason(self) -> str:
+        """See `ImageInpainter`."""
+        return unavailable_reason(self._path)
+
+    def inpaint(self, image: np.ndarray, mask: np.ndarray) -> np.ndarray:
+        """See `ImageInpainter`."""
+        require_torch()
+        shapes = partial(self._shapes, self._path())
+        if self.lines:
+            image, mask = continue_bars(image, mask)
+        patches = partial(inpaint_array, CuratedPatches(self, shapes), image, mask)
+        return with_repeats(patches, image, mask) if self.repeats and mask.any() else patches()
+
+    def _shapes(self, path: Path, image: np.ndarray, mask: np.ndarray) -> np.ndarray:
+        predict = partial(self._predicted, path)
+        return with_predicted_shapes(corrected_lines(image, mask), mask, predict, self.views, self.seed)
+
+    def _predicted(self, path: Path, picture: np.ndarray, shown: np.ndarray) -> np.ndarray:
+        import torch
+
+        device = device_named(self.device)
+        network = loaded_network(path, ("masked_autoencoder",), device)
+        with deterministic(), one_torch_thread():
+            return np.asarray(network(*(torch.from_numpy(one).to(device) for one in (picture, shown))).cpu().numpy())
+
+    def _path(self) -> Path:
+        return find(self._name, self.weights, self.known_weights)

@@ -1,6 +1,6 @@
 """What the default synthesis of clips makes of single pictures, under boxes, ellipses and text.
 
-    python benchmarks/synthesis.py [--shared ../shared] [--seed 0]
+    python benchmarks/synthesis.py [--shared ../shared] [--seed 0] [--method patchmatch]
 
 The pictures are the held-out photos and two frames of each development clip; the networks of the synthesis have seen
 none. Prints means in the masks. Detail is relative to that of the truth: the other two figures can be bought with blur.
@@ -41,12 +41,12 @@ def text(random: np.random.Generator) -> np.ndarray:
     return dilate(np.pad(letters, 3), int(random.integers(1, 4)))
 
 
-def measure(random: np.random.Generator, truth: np.ndarray, stamp: np.ndarray) -> tuple[float, float, float]:
+def measure(method: str, random: np.random.Generator, truth: np.ndarray, stamp: np.ndarray) -> tuple[float, ...]:
     """PSNR, deep feature distance and the logarithm of the detail, with the stamp as the mask at a random place."""
     room = np.subtract(truth.shape[:2], stamp.shape)
     before = random.integers(room)
     mask = np.pad(stamp, np.column_stack([before, room - before]))
-    result = image_synthesis("patchmatch", {}, 1.0, True)(truth * ~mask[..., None] / np.float32(255), mask)
+    result = image_synthesis(method, {}, 1.0, True)(truth * ~mask[..., None] / np.float32(255), mask)
     error, result = np.square(result - truth / 255)[mask].mean(), np.rint(255 * result).astype(np.uint8)
     found, wanted = (detail(one[None], mask[None]) + FAINT for one in (result, truth))
     return -10 * np.log10(error + FLOOR), DeepFeatureDistance().distance(result, truth, mask), np.log(found / wanted)
@@ -56,11 +56,13 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--shared", default="../shared")
     parser.add_argument("--seed", type=int, default=0)
+    parser.add_argument("--method", default="patchmatch", help="another inpainter, to compare it with the default")
     options = parser.parse_args()
     truths, random = list(pictures(shared_folder(options.shared))), np.random.default_rng(options.seed)
     print("| masks | PSNR, dB | feature distance | detail |\n|---|---|---|---|")
     for kind in (shape, text):
-        rows = [measure(random, truth, kind(random)) for truth in tqdm(truths, unit="picture", leave=False)]
+        pending = tqdm(truths, unit="picture", leave=False)
+        rows = [measure(options.method, random, truth, kind(random)) for truth in pending]
         psnr, distance, fine = np.mean(rows, axis=0)
         print(f"| {kind.__name__} | {psnr:.2f} | {distance:.3f} | {np.exp(fine):.2f} |")
 

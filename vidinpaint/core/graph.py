@@ -222,6 +222,12 @@ class Graph:
             stages[value] = _configured(name, stage, tables[name]) if name in tables else stage
         return Graph(**stages)
 
+    def check_available(self) -> None:
+        """Have the stages with a method of this name raise if they cannot run here, before a long clip is searched."""
+        for stage in self.stages.values():
+            if hasattr(stage, "check_available"):
+                stage.check_available()
+
     def resolved(self) -> Table:
         """Settings that depend on this machine, such as which weights are installed, fixed for all other machines.
 

@@ -12,7 +12,7 @@ from abc import ABC, abstractmethod
 import cv2
 import numpy as np
 
-from vidinpaint.core.errors import MaskCoverageError
+from vidinpaint.core.errors import MaskCoverageError, WeightsError
 from vidinpaint.core.progress import progress_range, report_progress
 from vidinpaint.core.settings import Settings
 from vidinpaint.core.window import Box
@@ -29,8 +29,15 @@ class Inpainter(Settings):
         """The name of the method: that of its file."""
         return type(self).__module__.rpartition(".")[2]
 
+    def check_available(self) -> None:
+        """Raise WeightsError if the method cannot run here, for want of weights or of a package; reads no weights."""
+
     def unavailable_reason(self) -> str:
-        """Why the method cannot run here, such as missing weights, in one line; empty if it can run."""
+        """What `check_available` objects to, in one line; empty if the method can run."""
+        try:
+            self.check_available()
+        except WeightsError as error:
+            return str(error)
         return ""
 
     def margin(self, height: int, width: int) -> int:

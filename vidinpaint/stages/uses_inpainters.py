@@ -1,7 +1,7 @@
 """What stages with inpainters share: an inpainter by its name, and what is done with its result."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, fields
 from functools import partial
 from typing import Any
 
@@ -31,6 +31,11 @@ class UsesInpainters(Settings):
         super().__post_init__()
         for name in self.options:
             build_inpainter(name, self.options)
+
+    def check_available(self) -> None:
+        """See `Graph.check_available`: the inpainters that its settings `method` and `..._method` name."""
+        for name in (getattr(self, one.name) for one in fields(self) if one.name.endswith("method")):
+            build_inpainter(name, self.options).check_available()
 
     def method_classes(self) -> dict[str, type]:
         """Every inpainter that can be chosen, by the name under which `options` may hold its settings."""

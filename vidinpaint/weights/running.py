@@ -6,7 +6,7 @@ always drawn on the CPU, so a seed means the same everywhere.
 """
 
 import os
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import AbstractContextManager, contextmanager
 from functools import lru_cache
 from importlib.util import find_spec
@@ -32,16 +32,6 @@ def require_installed(extra: str, *packages: str) -> None:
     if missing:
         remedy = f"Install it: pip install 'vidinpaint[{extra}]'."
         raise WeightsError(f"the package {missing[0]}, for learned methods", "none", remedy)
-
-
-def unavailable_reason(path: Callable[[], Path]) -> str:
-    """Why a network cannot run here whose weights path() finds, as one line; "" if it can."""
-    try:
-        require_torch()
-        path()
-    except WeightsError as error:
-        return str(error)
-    return ""
 
 
 def device_named(name: str) -> "torch.device":

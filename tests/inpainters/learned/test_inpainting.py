@@ -9,6 +9,7 @@ import numpy as np
 import pytest
 import torch
 
+import vidinpaint
 from tests.scenes import texture
 from tests.small_networks import KINDS, LEARNED, small_network, write_script
 from vidinpaint.core.errors import SettingError, WeightsError
@@ -106,6 +107,14 @@ def test_without_weights_the_error_says_where_to_get_them(
     with pytest.raises(WeightsError, match=f"expected weights for {method}, found none") as caught:
         inpaint_array(inpainter, image, mask)
     assert inpainter.unavailable_reason() == str(caught.value)
+
+
+@pytest.mark.parametrize("setting", ["inpaint.method", "inpaint.remainder_method", "reference_frames.method"])
+def test_a_clip_is_refused_at_once_although_this_one_needs_no_synthesis(setting: str) -> None:
+    frames, masks = np.zeros((4, 48, 64, 3), np.uint8), np.zeros((4, 48, 64), bool)
+    masks[1, 20:26, 30:36] = True
+    with pytest.raises(WeightsError, match="expected weights for lama, found none"):
+        vidinpaint.inpaint(frames, masks, settings=[f"{setting}=lama"])
 
 
 def test_without_torch_one_line_says_how_to_install_it(

@@ -75,6 +75,7 @@ class ClipSession:
 
     def _open(self, stack: ExitStack, frames: np.ndarray | None, debug: Path | None) -> None:
         job, graph, specs = self.job, self.job.graph(), self.job.mask_specs()
+        graph.check_available()
         for spec in specs:
             source_of(spec)  # a wrong name is found before a long clip is scanned
         if job.inside:

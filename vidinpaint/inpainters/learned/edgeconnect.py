@@ -15,7 +15,7 @@ from vidinpaint.core.settings import setting
 from vidinpaint.inpainters.learned.interface import LearnedInpainter, as_array, padded, tensors
 from vidinpaint.numerics.canny import HIGH, LOW, canny
 from vidinpaint.weights.catalogue import Weights, find, users_weights
-from vidinpaint.weights.running import loaded_network, unavailable_reason
+from vidinpaint.weights.running import loaded_network
 
 if TYPE_CHECKING:
     import torch
@@ -57,13 +57,11 @@ class EdgeConnect(LearnedInpainter):
         users_weights("edgeconnect"), *COMPLETIONS, *EDGES,
     )  # fmt: skip
 
-    def unavailable_reason(self) -> str:
-        """See `ImageInpainter`; a safetensors file is expected to hold both networks until it is read."""
-        path: Callable[[], Path] = self.weights_path
-        reason = unavailable_reason(path)
-        if reason or path().suffix == ".safetensors":
-            return reason
-        return unavailable_reason(self.edge_weights_path)
+    def check_available(self) -> None:
+        """See `Inpainter`; a safetensors file is expected to hold both networks until it is read."""
+        super().check_available()
+        if self.weights_path().suffix != ".safetensors":
+            self.edge_weights_path()
 
     def run_network(self, start: np.ndarray, mask: np.ndarray) -> np.ndarray:
         device = self.torch_device()

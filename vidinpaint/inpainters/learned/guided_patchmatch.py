@@ -31,9 +31,9 @@ class GuidedPatchMatch(PatchMatch):
     known_weights: ClassVar[tuple[Weights, ...]] = ()  # those of `structure`; it is not curated
     pull: ClassVar[float] = 0.0  # `structure` tints plain surfaces
 
-    def unavailable_reason(self) -> str:
-        """See `ImageInpainter`."""
-        return self._structure().unavailable_reason()
+    def check_available(self) -> None:
+        """See `Inpainter`."""
+        self._structure().check_available()
 
     def inpaint(self, image: np.ndarray, mask: np.ndarray) -> np.ndarray:
         """See `ImageInpainter`."""

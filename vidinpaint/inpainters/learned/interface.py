@@ -19,7 +19,7 @@ from vidinpaint.core.settings import setting
 from vidinpaint.inpainters.interface import ImageInpainter
 from vidinpaint.inpainters.learned.start import smooth_start
 from vidinpaint.weights.catalogue import Learned, find
-from vidinpaint.weights.running import deterministic, device_named, one_torch_thread, require_torch, unavailable_reason
+from vidinpaint.weights.running import deterministic, device_named, one_torch_thread, require_torch
 
 if TYPE_CHECKING:
     import torch
@@ -44,9 +44,10 @@ class LearnedInpainter(ImageInpainter, Learned):
     def margin(self, height: int, width: int) -> int:
         return max(MIN_MARGIN, min(height, width))
 
-    def unavailable_reason(self) -> str:
-        """See `ImageInpainter`."""
-        return unavailable_reason(self.weights_path)
+    def check_available(self) -> None:
+        """See `Inpainter`."""
+        require_torch()
+        self.weights_path()
 
     def inpaint(self, image: np.ndarray, mask: np.ndarray) -> np.ndarray:
         """See `ImageInpainter`."""

@@ -4,8 +4,8 @@ Lines are continued as for `patchmatch`. In deep parts of the mask the network t
 of the image give them texture. Thin masks get no network.
 
 When to use: large masks that no frame looks behind, across people, vehicles or buildings. Cost: that of `patchmatch`,
-about a second for each region, and 1 GB of memory. Sources: He 2022, Masked Autoencoders Are Scalable Vision Learners;
-Zhang 2022, Inpainting at Modern Camera Resolution by Guided PatchMatch with Auto-Curation, section 3.
+one or two seconds for each region, and 1 GB of memory. Sources: He 2022, Masked Autoencoders Are Scalable Vision
+Learners; Zhang 2022, Inpainting at Modern Camera Resolution by Guided PatchMatch with Auto-Curation, section 3.
 """
 
 from dataclasses import dataclass
@@ -29,7 +29,6 @@ from vidinpaint.weights.running import (
     loaded_network,
     one_torch_thread,
     require_torch,
-    unavailable_reason,
 )
 
 VIT_MAE_BASE = Weights(
@@ -53,9 +52,10 @@ class MaePatchMatch(PatchMatch):
     known_weights: ClassVar[tuple[Weights, ...]] = (VIT_MAE_BASE,)
     pull: ClassVar[float] = 0.6  # its shapes deserve more trust than lines
 
-    def unavailable_reason(self) -> str:
-        """See `ImageInpainter`."""
-        return unavailable_reason(self._path)
+    def check_available(self) -> None:
+        """See `Inpainter`."""
+        require_torch()
+        self._path()
 
     def inpaint(self, image: np.ndarray, mask: np.ndarray) -> np.ndarray:
         """See `ImageInpainter`."""

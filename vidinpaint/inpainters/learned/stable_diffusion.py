@@ -68,13 +68,9 @@ class StableDiffusion(ImageInpainter, Learned):
     def margin(self, height: int, width: int) -> int:
         return max(MIN_MARGIN, min(height, width))
 
-    def unavailable_reason(self) -> str:
-        """See `ImageInpainter`."""
-        try:
-            self.weights_path()
-        except WeightsError as error:
-            return str(error)
-        return ""
+    def check_available(self) -> None:
+        """See `Inpainter`."""
+        self.weights_path()
 
     def weights_path(self) -> Path:
         """The folder of the pipeline; raises WeightsError if there is none, or if a package is missing."""

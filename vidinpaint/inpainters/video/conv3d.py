@@ -24,7 +24,7 @@ from vidinpaint.inpainters.interface import VideoInpainter
 from vidinpaint.inpainters.learned.interface import MIN_MARGIN
 from vidinpaint.numerics.laplace import smooth_interpolation
 from vidinpaint.weights.catalogue import Learned, Weights, find, own_weights
-from vidinpaint.weights.running import deterministic, device_named, loaded_network, require_torch, unavailable_reason
+from vidinpaint.weights.running import deterministic, device_named, loaded_network, require_torch
 
 
 @dataclass(frozen=True)
@@ -53,9 +53,10 @@ class Conv3d(VideoInpainter, Learned):
             expected = f"conv3d.overlap from 0 to {self.window // 2} frames, half of the window"
             raise SettingError(expected, str(self.overlap), "Use a value in this range.")
 
-    def unavailable_reason(self) -> str:
-        """See `VideoInpainter`."""
-        return unavailable_reason(self._path)
+    def check_available(self) -> None:
+        """See `Inpainter`."""
+        require_torch()
+        self._path()
 
     def margin(self, height: int, width: int) -> int:
         return max(MIN_MARGIN, min(height, width))

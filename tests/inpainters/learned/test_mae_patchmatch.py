@@ -32,7 +32,7 @@ def test_patches_follow_the_predicted_shapes_and_have_texture(
 ) -> None:
     image, mask = dark_and_light()
 
-    def light_amid_hidden(self: object, path: Path, picture: np.ndarray, shown: np.ndarray) -> np.ndarray:
+    def light_amid_hidden(self: object, picture: np.ndarray, shown: np.ndarray) -> np.ndarray:
         return np.where(repeated(dilate(shown, 1, "square"), PATCH)[..., None], picture, image[LIGHT].mean((0, 1)))
 
     monkeypatch.setattr(MaePatchMatch, "_predicted", light_amid_hidden)

@@ -59,22 +59,20 @@ class MaePatchMatch(PatchMatch):
 
     def inpaint(self, image: np.ndarray, mask: np.ndarray) -> np.ndarray:
         """See `ImageInpainter`."""
-        require_torch()
-        shapes = partial(self._shapes, self._path())
+        self.check_available()
         if self.lines:
             image, mask = continue_bars(image, mask)
-        patches = partial(inpaint_array, CuratedPatches(self, shapes), image, mask)
+        patches = partial(inpaint_array, CuratedPatches(self, self._shapes), image, mask)
         return with_repeats(patches, image, mask) if self.repeats and mask.any() else patches()
 
-    def _shapes(self, path: Path, image: np.ndarray, mask: np.ndarray) -> np.ndarray:
-        predict = partial(self._predicted, path)
-        return with_predicted_shapes(corrected_lines(image, mask), mask, predict, self.views, self.seed)
+    def _shapes(self, image: np.ndarray, mask: np.ndarray) -> np.ndarray:
+        return with_predicted_shapes(corrected_lines(image, mask), mask, self._predicted, self.views, self.seed)
 
-    def _predicted(self, path: Path, picture: np.ndarray, shown: np.ndarray) -> np.ndarray:
+    def _predicted(self, picture: np.ndarray, shown: np.ndarray) -> np.ndarray:
         import torch
 
         device = device_named(self.device)
-        network = loaded_network(path, ("masked_autoencoder",), device)
+        network = loaded_network(self._path(), ("masked_autoencoder",), device)
         with deterministic(), one_torch_thread():
             return np.asarray(network(*(torch.from_numpy(one).to(device) for one in (picture, shown))).cpu().numpy())
 

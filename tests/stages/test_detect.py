@@ -21,7 +21,7 @@ from vidinpaint.execution.jobs.plan_file import known_values, read_values
 from vidinpaint.masks.masks import open_masks
 from vidinpaint.masks.sources.interface import DetectingSource
 from vidinpaint.masks.specs import MaskSpec
-from vidinpaint.stages import detect
+from vidinpaint.video import kept_frames
 from vidinpaint.video.arrays.reader import ArrayReader
 from vidinpaint.video.files import short_clip
 from vidinpaint.video.files.decoder import Decoder
@@ -117,7 +117,7 @@ def test_frames_that_fit_into_memory_are_decoded_once_for_a_search(
     seeks, seek = [], Decoder.from_before
     monkeypatch.setattr(Decoder, "from_before", lambda self, pts: seeks.append(pts) or seek(self, pts))
     monkeypatch.setattr(short_clip, "MAX_FRAMES", 0)
-    monkeypatch.setattr(detect, "free_memory", lambda: free)
+    monkeypatch.setattr(kept_frames, "free_memory", lambda: free)
     write(tmp_path / "plain.mp4", CLIPS["plain.mp4"])
     search(tmp_path / "plain.mp4", None, [MaskSpec(Thorough())], None, None, Fraction(25), False, False, None)
     assert len(seeks) == passes

@@ -9,6 +9,12 @@ import numpy as np
 from vidinpaint.detection.detection import Detection
 
 ReadFrames = Callable[[int, int], np.ndarray]
+SAMPLES = 120  # frames; bounds memory and time for clips of hours, and are 12 a second of a clip of 10 seconds
+
+
+def sample_frames(start: int, stop: int, count: int = SAMPLES) -> np.ndarray:
+    """int64 (n,), increasing: at most so many of the frames start:stop at equal distances, the first and the last."""
+    return start + np.unique(np.linspace(0, stop - start - 1, min(stop - start, count)).round().astype(np.int64))
 
 
 @dataclass(frozen=True)
@@ -49,6 +55,18 @@ class Footage:
     def frames_in(self, seconds: float) -> int:
         """How many frames last so long, at the mean rate."""
         return round(seconds * (len(self) - 1) / (self.times[-1] or 1))
+
+    def spread(self, start: int, stop: int, count: int) -> list[int]:
+        """At most so many frames from all over start:stop, increasing.
+
+        If enough of the whole footage's `sample_frames` lie there, they are among these, which may have been kept.
+        """
+        samples = sample_frames(0, len(self))
+        inside = samples[(samples >= start) & (samples < stop)]
+        frames = (
+            inside[sample_frames(0, len(inside), count)] if len(inside) >= count else sample_frames(start, stop, count)
+        )
+        return list(map(int, frames))
 
     def has_cut(self, start: int, stop: int) -> bool:
         """Whether the frames start:stop are of more than one shot."""

@@ -67,7 +67,8 @@ def estimate_mark(read: Read, mask: np.ndarray, shots: tuple[tuple[int, int], ..
     mark is faded or absent are left out of it.
     """
     count = int(np.clip(_VALUES // (3 * mask.size), _MIN_FRAMES, FRAMES))
-    chosen = np.array(choose_frames(shots, length, count))
+    most = np.array(choose_frames(shots, length, FRAMES))  # the same for all marks of a clip, which may keep them
+    chosen = most[np.linspace(0, len(most) - 1, min(count, len(most))).round().astype(int)]
     frames = read(chosen.tolist())
     found, full = estimate(frames, mask), np.ones(len(frames), bool)
     if found.support.any():

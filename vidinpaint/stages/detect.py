@@ -2,13 +2,13 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from itertools import chain
 from typing import ClassVar
 
 from vidinpaint.core.graph import Phase
-from vidinpaint.core.machine_memory import free_memory
 from vidinpaint.core.progress import Progress, estimated_task
 from vidinpaint.detection.detection import Detection, Detections
-from vidinpaint.detection.footage import Footage
+from vidinpaint.detection.footage import Footage, sample_frames
 from vidinpaint.detection.text.clocks import with_whole_clock
 from vidinpaint.masks.layers import source_of
 from vidinpaint.masks.sources.interface import DetectingSource
@@ -17,9 +17,8 @@ from vidinpaint.masks.timing import frames_between
 from vidinpaint.planning.timeline import Timeline
 from vidinpaint.video.files.reader import FileReader
 from vidinpaint.video.footage import open_footage
+from vidinpaint.video.kept_frames import room_for_frames
 from vidinpaint.video.readers import Reader
-
-MAX_KEPT, FREE_SHARE = 450e6, 0.25  # bytes of frames, which are ten seconds of 720 lines; and of the free memory
 
 
 @dataclass(frozen=True)
@@ -36,14 +35,15 @@ class Detect:
         if not any(isinstance(source, DetectingSource) for source in sources):
             return Detections((None,) * len(sources))
         zero = reader.locate(timeline.pts).zero
+        times = [frames_between(spec.start, spec.stop, timeline.pts, timeline.time_base, zero) for spec in mask_specs]
+        of_marks = (sample_frames(*own).tolist() for spec, own in zip(mask_specs, times) if spec.kind == "mark")
         with reader.reopen() as own_reader:
-            footage = open_footage(own_reader, timeline.pts, timeline.shots)
+            footage = open_footage(own_reader, timeline.pts, timeline.shots, chain.from_iterable(of_marks))
             found: list[tuple[Detection, ...] | None] = [None] * len(sources)
             for index in sorted(range(len(sources)), key=lambda one: mask_specs[one].kind == "text"):  # after marks
-                spec, source = mask_specs[index], sources[index]
+                spec, source, (start, stop) = mask_specs[index], sources[index], times[index]
                 if not isinstance(source, DetectingSource):
                     continue
-                start, stop = frames_between(spec.start, spec.stop, timeline.pts, timeline.time_base, zero)
                 with estimated_task(progress, f"find {spec.kind}", stop - start) as advance:
                     _keep_if_small(own_reader, timeline, start, stop)
                     known = Detections(tuple(found)).all
@@ -52,10 +52,8 @@ class Detect:
 
 
 def _keep_if_small(reader: Reader, timeline: Timeline, start: int, stop: int) -> None:
-    """Have the reader of a file hold these frames: the search for marks would decode them seven times."""
-    info = reader.info
-    needed = (stop - start) * info.format.frame_bytes(info.height, info.width)
-    if isinstance(reader, FileReader) and 0 < needed <= min(MAX_KEPT, FREE_SHARE * free_memory() or MAX_KEPT):
+    """Have the reader of a file hold these frames: a search would decode them several times."""
+    if isinstance(reader, FileReader) and 0 < stop - start <= room_for_frames(reader.info):
         reader.read(timeline.pts, start, stop)
 
 

@@ -1,6 +1,7 @@
 """EstimateMarks and MaskMarks: which parts of the masks are marks, how they blend, and which pixels they change."""
 
 from collections import defaultdict
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import ClassVar
@@ -58,27 +59,34 @@ class EstimateMarks(Settings):
         if self.template:
             known = read_template(Path(self.template)).template.turned(info.turn.inverse())
         shortest = min(self.shortest, len(given_masks))
-        regions = [(region, _found_as(region, info, detections)) for region in still_regions(given_masks, shortest)]
-        regions = [(region, kinds) for region, kinds in regions if kinds != {"text"}]
-        progress.begin("estimate marks", len(regions), "mark")
+        kinds = {region: _found_as(region, info, detections) for region in still_regions(given_masks, shortest)}
+        kinds = {region: own for region, own in kinds.items() if own != {"text"}}
+        progress.begin("estimate marks", len(kinds), "mark")
         placed: dict[RegionFrames, list[PlacedMark]] = {}
         with reader.reopen() as own_reader:
-            for region, kinds in regions:
-                frames = RegionFrames(own_reader, timeline, region)
-                mark = _place(frames, known) if known else None
-                placed[frames] = [mark] if mark else _estimate(frames, bool(kinds))
-                progress.advance(1)
+            for together in _at_the_same_time([RegionFrames(own_reader, timeline, region) for region in kinds]):
+                kept = together[0].frames_to_share() if len(together) > 1 else None
+                for frames in together:
+                    sharing = replace(frames, kept=kept)
+                    mark = _place(sharing, known) if known else None
+                    placed[frames] = [mark] if mark else _estimate(sharing, bool(kinds[frames.region]))
+                    progress.advance(1)
         placed |= {} if known else _copies(placed, info)
         return Marks(tuple(mark for marks in placed.values() for mark in marks))
 
 
+def _at_the_same_time(regions: Iterable[RegionFrames]) -> list[list[RegionFrames]]:
+    """The regions, in groups with the same beginning and end."""
+    together = defaultdict(list)
+    for frames in regions:
+        together[frames.region.start, frames.region.stop].append(frames)
+    return list(together.values())
+
+
 def _copies(placed: dict[RegionFrames, list[PlacedMark]], info: VideoInfo) -> dict[RegionFrames, list[PlacedMark]]:
     """The regions that show copies of one mark at the same time, with the template that they have in common."""
-    together = defaultdict(list)
-    for frames in placed:
-        together[frames.region.start, frames.region.stop].append(frames)
     copies: dict[RegionFrames, list[PlacedMark]] = {}
-    for group in together.values():
+    for group in _at_the_same_time(placed):
         marks = [_throughout(frames, placed[frames]) for frames in group]
         copies |= {group[k]: [mark] for k, mark in shared_templates(marks, info.height, info.width).items()}
     return copies

@@ -6,20 +6,25 @@ from dataclasses import dataclass
 import numpy as np
 
 from vidinpaint.core.window import Box
-from vidinpaint.marks.estimated_mark import MARGIN
+from vidinpaint.marks.estimated_mark import FRAMES, MARGIN, choose_frames
 from vidinpaint.masks.regions import Region
 from vidinpaint.planning.timeline import Timeline
+from vidinpaint.video.kept_frames import KeptFrames
 from vidinpaint.video.pixels.colour import rgb_from_planes
 from vidinpaint.video.readers import Reader
 
 
 @dataclass(frozen=True, eq=False)
 class RegionFrames:
-    """How the frames of a region are read, as they are stored; they are counted from the region's first."""
+    """How the frames of a region are read, as they are stored; they are counted from the region's first.
+
+    kept  reads them instead, see `frames_to_share`. Default: None
+    """
 
     reader: Reader
     timeline: Timeline
     region: Region
+    kept: KeptFrames | None = None
 
     @property
     def box(self) -> Box:
@@ -45,6 +50,11 @@ class RegionFrames:
 
     def read(self, numbers: Sequence[int]) -> np.ndarray:
         """float32 (n, h, w, 3) RGB in [0, 1]: some frames of the box."""
+        read = (self.kept or KeptFrames(self.reader, self.timeline.pts)).read
         frames = [self.region.start + number for number in numbers]
-        clips = (self.reader.read(self.timeline.pts, frame, frame + 1) for frame in frames)
-        return np.concatenate([rgb_from_planes(clip, self.box) for clip in clips])
+        return np.concatenate([rgb_from_planes(read(frame, frame + 1), self.box) for frame in frames])
+
+    def frames_to_share(self) -> KeptFrames:
+        """Keeps the frames from which a mark is estimated, for all regions with the same beginning and end."""
+        chosen = choose_frames(self.shots, len(self.region), FRAMES)
+        return KeptFrames(self.reader, self.timeline.pts, (self.region.start + number for number in chosen))

@@ -1,27 +1,36 @@
 """`open_footage`: a clip as a search for text and marks reads it."""
 
+from collections.abc import Iterable
+
 import cv2
 import numpy as np
 
 from vidinpaint.core.clip import Clip
 from vidinpaint.detection.footage import Footage
 from vidinpaint.video.arrays.writer import rgb8
+from vidinpaint.video.kept_frames import KeptFrames
 from vidinpaint.video.readers import Reader
 
 
-def open_footage(reader: Reader, pts: np.ndarray, shots: tuple[tuple[int, int], ...]) -> Footage:
-    """The footage of an open reader, whose scan has found the time stamps pts int64 (T,) and the shots."""
+def open_footage(
+    reader: Reader, pts: np.ndarray, shots: tuple[tuple[int, int], ...], kept: Iterable[int] = ()
+) -> Footage:
+    """The footage of an open reader, whose scan has found the time stamps pts int64 (T,) and the shots.
+
+    kept  frames that will be read again and again, see `KeptFrames`. Default: none
+    """
     width, height = reader.info.shown_size
     base, turn = reader.info.time_base, reader.info.turn
+    read = KeptFrames(reader, pts, kept).read
 
     def rgb(start: int, stop: int) -> np.ndarray:
-        return np.ascontiguousarray(turn(rgb8(reader.read(pts, start, stop)), rows=1))
+        return np.ascontiguousarray(turn(rgb8(read(start, stop)), rows=1))
 
     def grey(start: int, stop: int) -> np.ndarray:
-        return np.ascontiguousarray(turn(grey8(reader.read(pts, start, stop)), rows=1))
+        return np.ascontiguousarray(turn(grey8(read(start, stop)), rows=1))
 
     def warmth(start: int, stop: int) -> np.ndarray:
-        return np.ascontiguousarray(turn(warmth8(reader.read(pts, start, stop)), rows=1))
+        return np.ascontiguousarray(turn(warmth8(read(start, stop)), rows=1))
 
     has_chroma = reader.info.format.kind == "yuv"
     times = tuple((int(stamp) - int(pts[0])) * base for stamp in pts)

@@ -6,9 +6,8 @@ from dataclasses import dataclass
 import cv2
 import numpy as np
 
-from vidinpaint.detection.footage import Footage
+from vidinpaint.detection.footage import Footage, sample_frames
 
-MAX_SAMPLES = 120  # bounds memory (about 350 MB at 960 x 600) and time for clips of hours; 12 a second of a 10 s clip
 LONG_SIDE = 960  # pixels; a stroke of 2 pixels in 1080p survives the reduction by 2
 BLOCK = 6  # samples whose gradients are averaged: shorter than the stay of a mark that jumps every two seconds
 
@@ -32,9 +31,9 @@ class Samples:
 
 
 def take_samples(footage: Footage) -> Samples:
-    """At most `MAX_SAMPLES` frames at equal distances, read in order."""
+    """Those of its `sample_frames`, read in order."""
     total = len(footage)
-    frames = np.unique(np.linspace(0, total - 1, min(total, MAX_SAMPLES)).round().astype(np.int64))
+    frames = sample_frames(0, total)
     factor = -(-max(footage.height, footage.width) // LONG_SIDE)
     grey = np.empty((len(frames), max(1, footage.height // factor), max(1, footage.width // factor)), np.uint8)
     for index, frame in enumerate(frames):

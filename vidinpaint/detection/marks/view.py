@@ -10,7 +10,7 @@ from vidinpaint.detection.marks.sampling import LONG_SIDE, reduced
 from vidinpaint.marks.matte import Matte, find_matte
 from vidinpaint.marks.statistics import statistics
 
-FRAMES = 12  # that are looked at
+FRAMES, MIN_FRAMES = 12, 7  # that are looked at; of so few, none is left out
 CERTAIN, SURE, LIKELY = 0.99, 0.9, 0.5  # probabilities
 GAP = 6  # pixels: half of the space between the parts of one mark
 
@@ -43,7 +43,8 @@ class View:
 def view_of(footage: Footage, start: int, stop: int, box: Box) -> View:
     """Of a box in the frames start:stop."""
     factor = -(-max(box.width, box.height) // LONG_SIDE)
-    numbers = np.unique(np.linspace(start, stop - 1, FRAMES + 2).round().astype(int)[1:-1]).tolist()  # not of fades
+    numbers = footage.spread(start, stop, FRAMES + 2)
+    numbers = numbers[1:-1] if len(numbers) > MIN_FRAMES else numbers  # not of fades
     frames = np.stack([reduced(footage.rgb(number, number + 1)[0][box.slices], factor) for number in numbers])
     return view_in(frames, box, factor)
 

@@ -57,7 +57,7 @@ def scene_of(grey: np.ndarray) -> np.ndarray:
 
 def chroma_of(footage: Footage, start: int, stop: int, factor: int) -> list[np.ndarray]:
     """Both chroma channels uint8 (h, w) of what stands still in the frames start:stop, `factor` times smaller."""
-    frames = np.unique(np.linspace(start, stop - 1, OF_CHROMA).round().astype(int)).tolist()
+    frames = footage.spread(start, stop, OF_CHROMA)
     pictures = [cv2.cvtColor(footage.rgb(frame, frame + 1)[0], cv2.COLOR_RGB2YCrCb) for frame in frames]
     return [_typical([reduced(cv2.extractChannel(one, channel), factor) for one in pictures]) for channel in (1, 2)]
 

@@ -21,8 +21,8 @@ def with_whole_clock(found: Detection, footage: Footage) -> Detection:
         return found
     size = footage.width, footage.height
     seen = found.box.expanded(round(BESIDE * footage.width), round(ABOVE * footage.height), *size)
-    frames = found.start + frames_to_read(found.stop - found.start)
-    pictures = [footage.rgb(frame, frame + 1)[0][seen.slices].copy() for frame in frames.tolist()]
+    frames = footage.spread(found.start, found.stop, len(frames_to_read(found.stop - found.start)))
+    pictures = [footage.rgb(frame, frame + 1)[0][seen.slices].copy() for frame in frames]
     mask = found.drawn(seen)
     text = TextInMask(pictures, mask, HELD)
     columns = changing_digits(text.readings())

@@ -50,8 +50,7 @@ def _showing_only(mark: Detection, tracks: list[Track], footage: Footage) -> set
     def picture(frame: int) -> np.ndarray:
         return footage.grey(frame, frame + 1)[0][wide.slices].astype(np.float32)
 
-    frames = np.unique(np.linspace(mark.start, mark.stop - 1, USUAL).round().astype(int)).tolist()
-    usual = np.median([picture(frame) for frame in frames], axis=0)
+    usual = np.median([picture(frame) for frame in footage.spread(mark.start, mark.stop, USUAL)], axis=0)
     own = set()
     for track in sorted(tracks, key=lambda one: one.in_the_middle()[0]):
         frame, box = track.in_the_middle()

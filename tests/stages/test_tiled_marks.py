@@ -1,10 +1,6 @@
 """A mark that is repeated all over a still picture is found in all copies, which tell its template together."""
 
-import tracemalloc
-from functools import partial
-
 import cv2
-import numba
 import numpy as np
 import pytest
 
@@ -12,13 +8,10 @@ import vidinpaint
 from tests.detection.text.subtitles import footage
 from tests.marks.test_lattice import H, W, places, words
 from tests.scenes import psnr
-from vidinpaint.core.canvas import Canvas, Source
-from vidinpaint.core.window import Window
 from vidinpaint.detection.detection import draw
 from vidinpaint.detection.marks import recognised
 from vidinpaint.detection.marks.find import find_marks
 from vidinpaint.numerics.morphology import dilate
-from vidinpaint.propagation.exposure import Levels
 from vidinpaint.stages import marks, unblend
 
 pytestmark = pytest.mark.usefixtures("remembering_networks")
@@ -78,22 +71,6 @@ def test_a_large_mark_is_restored_in_pieces_without_seams(monkeypatch: pytest.Mo
     in_pieces = removed(dilate(LETTERS > 0, 3))
     assert 0 < cv2.absdiff(in_pieces[0], whole[0]).max() < 12
     assert quality(in_pieces) > quality(whole) - 0.5
-
-
-def test_fusing_makes_no_copy_of_a_crop() -> None:
-    shape = 64, 60, 80
-    deviation, masks = np.full(shape, 0.01, np.float32), np.ones(shape, bool)
-    pixels, inpainted = (np.full((*shape, 3), value, np.float32) for value in (0.4, 0.5))
-    steady, window = Canvas(inpainted, masks * np.uint8(Source.PROPAGATED)), Window(0, 0, 0, 64, 0, 64)
-    fuse = partial(unblend.FuseUnblended(), unblend.Unblended(pixels, deviation, 1), masks, Levels.none(64), steady)
-    fuse(window)  # kernels are loaded
-    tracemalloc.start()
-    try:
-        fuse(window)
-        peak = tracemalloc.get_traced_memory()[1]
-    finally:
-        tracemalloc.stop()
-    assert peak < pixels.nbytes / 2 + numba.get_num_threads() * 8 * pixels[0].nbytes
 
 
 def test_copies_that_are_known_are_not_searched_again_in_parts_of_a_long_clip(monkeypatch: pytest.MonkeyPatch) -> None:

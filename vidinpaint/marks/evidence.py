@@ -9,8 +9,9 @@ from vidinpaint.core.window import Box
 from vidinpaint.marks.motion_prediction import BEST, UNKNOWN, predict_along_motion
 from vidinpaint.marks.template import Template
 from vidinpaint.marks.template_error import template_error
-from vidinpaint.numerics.laplace import ROUGH, smooth_interpolation
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.channels import pixels_where
+from vidinpaint.numerics.laplace import ROUGH, interpolate_in_place, smooth_interpolation
+from vidinpaint.numerics.threads import copied, in_threads, stacked
 
 FindFlow = Callable[[np.ndarray, np.ndarray], tuple[np.ndarray, np.ndarray]]
 """As `vidinpaint.flow.interface.FlowMethod.estimate`: forward and backward flow of frames, in the wanted pairs."""
@@ -27,6 +28,8 @@ class Evidence:
     unblended  the same, and
     deviation  float32 (T, h, w), as `unblending.unblend` returns them
     find_flow  None if the picture behind the mark rests
+
+    Its `frames` are the un-blended ones without the `template_error`, and interpolated where nothing is known.
     """
 
     def __init__(
@@ -39,8 +42,7 @@ class Evidence:
     ) -> None:
         changed = deviation > 0
         usual = template.means.clean if template.means else np.float32(0)
-        lost = np.isinf(deviation)
-        frames = usual + smooth_interpolation(unblended - usual, lost, ROUGH) if lost.any() else unblended.copy()
+        frames = stacked(lambda frame: _completed(*frame, usual), zip(unblended, deviation))
         expected = template.means.deviation if template.means else template.deviation
         error, flows = np.zeros_like(frames[0]), list[np.ndarray | None]([None, None])
         if find_flow and len(frames) > 1:
@@ -52,7 +54,9 @@ class Evidence:
         variance = np.clip(INDEPENDENT * deviation**2, BEST, UNKNOWN)
         ways = zip((frames, frames[::-1]), (variance, variance[::-1]), flows)
         (earlier, of_earlier), (later, of_later) = in_threads(lambda way: predict_along_motion(*way), ways)
-        smooth, mean = smooth_interpolation(frames, changed, ROUGH), frames.mean(0)
+        smooth, mean = copied(frames), frames.mean(0)
+        interpolate_in_place(smooth, changed, ROUGH)
+        self.frames = frames
         self._changing = frames, earlier, later[::-1], smooth, marked, of_earlier, of_later[::-1], variance, changed
         self._lasting = mean, smooth.mean(0) - mean, error, template.alpha, template.deviation, expected
 
@@ -75,3 +79,10 @@ class Evidence:
         planes = of_earlier / total, of_later / total, np.sqrt(variance), changed, alpha, of_alpha, expected
         channels = [picture[..., k] for picture in pictures for k in range(3)]
         return np.stack([*channels, *planes]).transpose(1, 2, 0)  # planar in memory, as the network takes it
+
+
+def _completed(frame: np.ndarray, deviation: np.ndarray, usual: np.ndarray | np.float32) -> np.ndarray:
+    """Where the deviation is infinite, the difference from the usual picture is interpolated."""
+    if not (lost := np.isinf(deviation)).any():
+        return frame
+    return pixels_where(lost, usual + smooth_interpolation((frame - usual)[None], lost[None], ROUGH)[0], frame)

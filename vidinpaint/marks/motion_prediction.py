@@ -29,7 +29,7 @@ def predict_along_motion(
     variance  float32 (T, h, w), `BEST` to `UNKNOWN`; the weights have this shape, and are 0 in the first frame
     flow      float32 (T - 1, h, w, 2): from each frame but the first to the one before; None: the picture rests
     """
-    differences, weights = np.zeros_like(frames), np.zeros_like(variance)
+    differences, weights = np.zeros(frames.shape, np.float32), np.zeros(variance.shape, np.float32)
     rows, columns = np.indices(variance.shape[1:], np.float32)
     picture, doubt = frames[0], variance[0]
     for t in range(1, len(frames)):

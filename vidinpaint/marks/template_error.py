@@ -15,6 +15,7 @@ from vidinpaint.numerics.kernels import kernel
 from vidinpaint.numerics.threads import in_threads
 
 PAIRS = 32  # of frames that are compared, at most
+GROUPS = 4  # of them, for as many threads; the sum does not depend on how many there are
 ROUNDS = 8  # of conjugate gradients
 SIDE = 9  # pixels per side of the neighbourhood whose differences tell how well the motion was measured
 NOISE = np.float32(5e-5)  # variance of the difference of two frames, at least
@@ -33,18 +34,21 @@ def template_error(frames: np.ndarray, deviation: np.ndarray, forward: np.ndarra
     ways = [(frames[t], frames[t + 1], forward[t]) for t in pairs[::2]]
     ways += [(frames[t + 1], frames[t], backward[t]) for t in pairs[1::2]]
     found = in_threads(lambda way: _equations(way[0], way[1], way[2], deviation), ways)
-    links, differences = map(np.concatenate, zip(*found))
-    scale, none = per_channel(deviation), np.zeros_like(differences)
+    scale = per_channel(deviation)
 
-    def gradient(error: np.ndarray, differences: np.ndarray = none) -> np.ndarray:
-        result = np.zeros_like(error)
-        _add_gradient(error, links, differences, result)
-        return result
+    def gradient(error: np.ndarray, measured: float = 0.0) -> np.ndarray:
+        def of_group(group: int) -> np.ndarray:
+            result = np.zeros_like(error)
+            for links, differences in found[group::GROUPS]:
+                _add_gradient(error, links, differences, np.float32(measured), result)
+            return result
+
+        return np.asarray(sum(in_threads(of_group, range(GROUPS))))
 
     def covariance(values: np.ndarray) -> np.ndarray:
         return np.asarray(scale * (scale * values + SMOOTH * cv2.GaussianBlur(scale * values, (0, 0), ALIKE)))
 
-    return _solved(gradient, covariance, -gradient(np.zeros_like(scale), differences))
+    return _solved(gradient, covariance, -gradient(np.zeros_like(scale), 1.0))
 
 
 def _equations(
@@ -61,15 +65,17 @@ def _equations(
 
 
 @kernel
-def _add_gradient(error: np.ndarray, links: np.ndarray, differences: np.ndarray, result: np.ndarray) -> None:
-    """Of half the weighted sum of squares of e(x) - e(y) - difference; e(y) is interpolated bilinearly."""
+def _add_gradient(
+    error: np.ndarray, links: np.ndarray, differences: np.ndarray, measured: float, result: np.ndarray
+) -> None:
+    """Of half the weighted sum of squares of e(x) - e(y) - measured * difference; e(y) is interpolated bilinearly."""
     for n in range(len(links)):
         column, row, x, y = int(links[n, 0]), int(links[n, 1]), int(links[n, 2]), int(links[n, 3])
         right, down = links[n, 2] - x, links[n, 3] - y
         a, b, c, d = (1 - right) * (1 - down), right * (1 - down), (1 - right) * down, right * down
         for k in range(3):
             there = a * error[y, x, k] + b * error[y, x + 1, k] + c * error[y + 1, x, k] + d * error[y + 1, x + 1, k]
-            pull = links[n, 4] * (error[row, column, k] - there - differences[n, k])
+            pull = links[n, 4] * (error[row, column, k] - there - measured * differences[n, k])
             result[row, column, k] += pull
             result[y, x, k] -= a * pull
             result[y, x + 1, k] -= b * pull

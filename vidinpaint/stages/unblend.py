@@ -16,30 +16,16 @@ from vidinpaint.marks.estimated_mark import MARGIN
 from vidinpaint.marks.fusion import fuse
 from vidinpaint.marks.placed import Marks, PlacedMark
 from vidinpaint.marks.restoration import restore
+from vidinpaint.marks.unblended import Part, Unblended
 from vidinpaint.marks.unblending import OPAQUE, opaque_part, unblend
 from vidinpaint.numerics.channels import pixels_where
-from vidinpaint.numerics.threads import in_threads
+from vidinpaint.numerics.threads import frame_by_frame, in_threads, stacked
 from vidinpaint.propagation.exposure import Levels
 from vidinpaint.video.pixels.colour import rgb_from_planes
 
 TRUSTED = 0.6  # confidence up to which a template may leave traces, so that its mark counts as opaque
 FAINT = 0.62  # opacity up to which un-blending tells more than other frames do
 WHOLE, PIECE = 200_000, 360  # pixels of a mark's box, and of the side of the pieces of a larger one; they bound memory
-
-
-@dataclass(frozen=True, eq=False)
-class Unblended:
-    """All frames that were read, in one crop, without the marks.
-
-    pixels     float32 (T, h, w, 3) RGB in [0, 1]
-    deviation  float32 (T, h, w): standard deviation of the pixels; 0 where nothing was done, infinite where nothing is
-               known of what is under the mask
-    opacity    0 to 1: that of the densest mark behind which something moves, so that other frames show what it hides
-    """
-
-    pixels: np.ndarray
-    deviation: np.ndarray
-    opacity: float
 
 
 @dataclass(frozen=True)
@@ -49,16 +35,15 @@ class Unblend:
     name: ClassVar[str] = "unblend"
     phase: ClassVar[Phase] = "compute"
 
-    def __call__(self, clip: Clip, mask: np.ndarray, crop: Box, marks: Marks) -> Unblended:
-        pixels = rgb_from_planes(clip, crop)
-        deviation = np.where(mask[:, *crop.slices], np.float32(np.inf), np.float32(0))
+    def __call__(self, clip: Clip, mask: np.ndarray, crop: Box, marks: Marks, window: Window) -> Unblended:
         told = [mark for mark in marks.in_frames(clip.first, clip.first + len(clip)) if mark.confidence]
         shown = [mark for mark in told if mark.box.overlaps(crop)]
+        opacities = (mark.opacity if mark.confidence > TRUSTED else 1 for mark in shown if not mark.still)
+        unblended = Unblended([[] for _ in range(len(clip))], max(opacities, default=0))
         for mark in shown:
             for piece in _pieces(mark.box, crop):
-                _unblend_one(pixels, deviation, mark, piece, crop, clip)
-        opacities = (mark.opacity if mark.confidence > TRUSTED else 1 for mark in shown if not mark.still)
-        return Unblended(pixels, deviation, max(opacities, default=0))
+                _add_piece(unblended, mark, piece, crop, clip, mask, window)
+        return unblended
 
 
 def _pieces(box: Box, crop: Box) -> list[Box]:
@@ -69,32 +54,41 @@ def _pieces(box: Box, crop: Box) -> list[Box]:
     return [common for piece in pieces if (common := piece.intersection(crop))]
 
 
-def _unblend_one(
-    pixels: np.ndarray, deviation: np.ndarray, mark: PlacedMark, piece: Box, crop: Box, clip: Clip
+def _add_piece(
+    unblended: Unblended, mark: PlacedMark, piece: Box, crop: Box, clip: Clip, mask: np.ndarray, window: Window
 ) -> None:
-    """Undo one mark in a piece of the crop, in place."""
+    """Undo one mark in a piece of the crop; beside it, what was un-blended before is seen without its mark."""
     whole = mark.box.intersection(crop)
     assert whole is not None
-    common = piece.within(whole).expanded(MARGIN, MARGIN, whole.width, whole.height).moved(whole.x, whole.y)
+    box = piece.within(whole).expanded(MARGIN, MARGIN, whole.width, whole.height).moved(whole.x, whole.y)
     start, stop = max(clip.first, mark.start), min(clip.first + len(clip), mark.stop)
-    strength = mark.strength[start - mark.start : stop - mark.start]
-    region = (slice(start - clip.first, stop - clip.first), *common.within(crop).slices)
-    subsampled = bool(clip.format.chroma_x or clip.format.chroma_y)
-    part = common.within(mark.box)
-    template = mark.template.part(part)
-    masked = np.isinf(deviation[region]) & mark.given[part.slices]  # beside it may be another part of the logo
+    frames, part = range(start - clip.first, stop - clip.first), box.within(mark.box)
+    deviation = stacked(lambda t: unblended.deviation(t, box, mask[t][box.slices]), frames)
+    masked = np.isinf(deviation) & mark.given[part.slices]  # beside it may be another part of the logo
     own = np.zeros_like(masked)
-    own[:, *piece.within(common).slices] = masked[:, *piece.within(common).slices]
+    own[:, *piece.within(box).slices] = masked[:, *piece.within(box).slices]
     if not own.any():
         return
-    found, uncertainty = unblend(pixels[region], template, strength, subsampled=subsampled)
-    found, uncertainty = pixels_where(masked, found, pixels[region]), np.where(masked, uncertainty, deviation[region])
+    pixels = rgb_from_planes(clip.cut(start, stop), box)
+    in_threads(lambda t: unblended.draw(t, box, pixels[t - frames.start]), frames)
+    template, strength = mark.template.part(part), mark.strength[start - mark.start : stop - mark.start]
+    found, uncertainty = unblend(
+        pixels, template, strength, subsampled=bool(clip.format.chroma_x or clip.format.chroma_y)
+    )
+    found, uncertainty = frame_by_frame(_where_masked, masked, found, uncertainty, pixels, deviation)
     opaque = template.alpha >= OPAQUE if mark.on_panel else opaque_part(template)  # restored, its letters would show
     told = own & ~(np.isinf(uncertainty) & opaque)
     find_flow = None if mark.still else Dis(sparse=True).estimate
-    found, uncertainty = restore(pixels[region], found, uncertainty, template, find_flow)
-    pixels[region] = pixels_where(told, found, pixels[region])
-    deviation[region] = np.where(told, uncertainty, deviation[region])
+    owned = slice(max(0, window.start - start), max(0, window.stop - start))
+    found, uncertainty = restore(pixels, found, uncertainty, template, find_flow, owned)
+    for t, new in zip(frames, in_threads(lambda frame: Part.of(box, *frame), zip(told, found, uncertainty))):
+        unblended.parts[t].append(new)
+
+
+def _where_masked(
+    masked: np.ndarray, found: np.ndarray, uncertainty: np.ndarray, pixels: np.ndarray, deviation: np.ndarray
+) -> tuple[np.ndarray, np.ndarray]:
+    return pixels_where(masked, found, pixels), np.where(masked, uncertainty, deviation)
 
 
 @dataclass(frozen=True)
@@ -110,8 +104,12 @@ class CropUnknown(Settings):
     name: ClassVar[str] = "crop_mask"
     phase: ClassVar[Phase] = "compute"
 
-    def __call__(self, unblended: Unblended) -> np.ndarray:
-        return unblended.deviation > 0 if unblended.opacity > self.opacity else np.isinf(unblended.deviation)
+    def __call__(self, mask: np.ndarray, crop: Box, unblended: Unblended) -> np.ndarray:
+        def unknown(t: int) -> np.ndarray:
+            deviation = unblended.deviation(t, crop, mask[t][crop.slices])
+            return deviation > 0 if unblended.opacity > self.opacity else np.isinf(deviation)
+
+        return stacked(unknown, range(len(mask)))
 
 
 @dataclass(frozen=True)
@@ -122,11 +120,8 @@ class CropUnblended:
     phase: ClassVar[Phase] = "compute"
 
     def __call__(self, clip: Clip, crop_mask: np.ndarray, crop: Box, unblended: Unblended) -> np.ndarray:
-        if not crop_mask.any():
-            return unblended.pixels
         frames = rgb_from_planes(clip, crop, crop_mask)
-        for frame, pixels, deviation, unknown in zip(frames, unblended.pixels, unblended.deviation, crop_mask):
-            frame[:] = pixels_where((deviation > 0) & ~unknown, pixels, frame)
+        in_threads(lambda t: unblended.draw(t, crop, frames[t]), range(len(frames)))
         return frames
 
 
@@ -136,21 +131,23 @@ class FuseUnblended:
 
     name: ClassVar[str] = "fuse_unblended"
     phase: ClassVar[Phase] = "compute"
-    changes: ClassVar[str] = "unblended"
+    changes: ClassVar[str] = "steady"
 
     def __call__(
-        self, unblended: Unblended, crop_mask: np.ndarray, exposure: Levels, steady: Canvas, window: Window
+        self, unblended: Unblended, crop: Box, crop_mask: np.ndarray, exposure: Levels, steady: Canvas, window: Window
     ) -> Canvas:
-        owned = window.owned
-        pixels, deviation, inpainted = unblended.pixels[owned], unblended.deviation[owned], crop_mask[owned]
-        exposure.cut(owned).level(pixels)
-        source = steady.source.copy()
+        def fuse_frame(t: int, pixels: np.ndarray, source: np.ndarray) -> None:
+            inpainted = crop_mask[t]
+            deviation = unblended.deviation(t, crop, inpainted)
+            source[(deviation > 0) & ~inpainted] = Source.UNBLENDED
+            if np.isfinite(deviation[inpainted]).any():
+                seen = np.zeros_like(pixels)
+                unblended.draw(t, crop, seen)
+                exposure.cut(slice(t, t + 1)).level(seen[None])
+                pixels[:], weight = fuse(pixels, seen, deviation, inpainted)
+                source[weight > 0.5] = Source.UNBLENDED
 
-        def fuse_frame(t: int) -> None:  # in place: the crop of a tiled mark is the whole frame
-            fused, weight = fuse(steady.pixels[t], pixels[t], deviation[t], inpainted[t])
-            known = (deviation[t] > 0) & ~inpainted[t]
-            pixels[t] = pixels_where(known, pixels[t], fused)
-            source[t][known | (weight > 0.5)] = Source.UNBLENDED
-
-        in_threads(fuse_frame, range(len(pixels)))
-        return Canvas(pixels, source)
+        in_threads(
+            lambda frame: fuse_frame(*frame), zip(range(len(crop_mask))[window.owned], steady.pixels, steady.source)
+        )
+        return Canvas(steady.pixels, steady.source)

@@ -22,8 +22,8 @@ class TiledNetwork:
 
     def __call__(self, picture: np.ndarray) -> np.ndarray:
         height, width = picture.shape[:2]
-        missing = (0, -height % STRIDE), (0, -width % STRIDE), (0, 0)
-        padded = np.pad(picture, missing, "edge") if np.any(missing) else picture
+        missing = (0, 0), (0, -height % STRIDE), (0, -width % STRIDE)  # in planes, as the network takes them
+        padded = np.pad(picture.transpose(2, 0, 1), missing, "edge").transpose(1, 2, 0) if np.any(missing) else picture
         found = np.empty((height, width, self._results), np.float32)
         for y, x in product(range(0, height, TILE), range(0, width, TILE)):
             tile = Box(x, y, min(TILE, width - x), min(TILE, height - y))

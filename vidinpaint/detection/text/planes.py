@@ -10,6 +10,7 @@ import numpy as np
 
 from vidinpaint.core.window import Box
 from vidinpaint.detection.footage import Footage
+from vidinpaint.numerics.wide_blur import wide_blur
 
 LUMA = -1
 CLEARER = 1.5  # times the contrast in the luma; that is sharper than colours, whose resolution is half as high
@@ -18,7 +19,7 @@ CLEARER = 1.5  # times the contrast in the luma; that is sharper than colours, w
 def high_frequencies(grey: np.ndarray, height: float) -> np.ndarray:
     """float32: luma without what is coarser than the strokes of text whose lines are `height` pixels high."""
     image = grey.astype(np.float32)
-    return image - cv2.GaussianBlur(image, (0, 0), max(1.0, height / 6))
+    return np.asarray(image - wide_blur(image, max(1.0, height / 6)))
 
 
 def core(box: Box, margin: float = 0.15) -> Box:

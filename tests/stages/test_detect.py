@@ -14,7 +14,7 @@ from tests.video.clips import write
 from tests.video.test_file_reader import CLIPS
 from vidinpaint.core.errors import MaskError
 from vidinpaint.core.window import Box
-from vidinpaint.detection.detection import Detection, Detections
+from vidinpaint.detection.detection import Detection, Detections, draw
 from vidinpaint.detection.footage import Footage
 from vidinpaint.execution.detect import search
 from vidinpaint.execution.jobs.plan_file import known_values, read_values
@@ -121,3 +121,13 @@ def test_frames_that_fit_into_memory_are_decoded_once_for_a_search(
     write(tmp_path / "plain.mp4", CLIPS["plain.mp4"])
     search(tmp_path / "plain.mp4", None, [MaskSpec(Thorough())], None, None, Fraction(25), False, False, None)
     assert len(seeks) == passes
+
+
+def test_what_stays_takes_the_memory_of_one_frame() -> None:
+    logo = Detection("mark", 0, 8, Box(2, 3, 4, 5), np.ones((5, 4), bool), 1.0)
+    line = Detection("text", 2, 6, Box(20, 30, 9, 4), np.ones((4, 9), bool), 1.0)
+    specs = [MaskSpec(White()), MaskSpec(White())]
+    masks = open_masks(specs, 56, 40, np.arange(8), Fraction(1, 25), detections=Detections(((logo,), (line,))))
+    for start, stop, is_still in (0, 2, True), (2, 6, True), (1, 4, False), (0, 8, False):
+        np.testing.assert_array_equal(read := masks.read(start, stop), draw([logo, line], start, stop, 40, 56))
+        assert np.shares_memory(read[0], read[1]) == is_still

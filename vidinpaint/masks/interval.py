@@ -47,10 +47,10 @@ class Interval:
 
         def layer(name: str, read: ReadMasks) -> np.ndarray:
             check_masks(masks := read(start, stop), shape, name)
-            return np.ascontiguousarray(masks).view()  # the caller may make it read-only
+            return np.ascontiguousarray(masks if masks.strides[0] else masks[:1])  # a view may repeat one frame
 
         masks = grown(reduce(np.logical_or, starmap(layer, self.moving)), self.grow)
-        return masks | self.still if self.still.any() else masks
+        return np.broadcast_to(masks | self.still if self.still.any() else masks, shape)
 
     def edited(self, start: int, stop: int, edit: Callable[[int, int, np.ndarray], np.ndarray]) -> "Interval":
         """The frames start:stop of it, with other masks; see `Masks.edited`."""

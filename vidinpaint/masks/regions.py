@@ -61,8 +61,10 @@ def replaced(masks: Masks, pairs: Sequence[tuple[Region, Region]]) -> Masks:
     distinct: dict[bytes, np.ndarray] = {}  # a mark that often comes and goes would take a frame's memory each time
 
     def edit(start: int, stop: int, values: np.ndarray) -> np.ndarray:
-        result = values.copy()
         shown = [pair for pair in pairs if pair[0].start < stop and start < pair[0].stop]
+        if not shown:
+            return values
+        result = values.copy()
         for old, _ in shown:
             result[..., *old.box.slices] &= ~old.mask
         for _, new in shown:

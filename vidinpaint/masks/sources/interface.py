@@ -8,6 +8,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
+from functools import partial
 from pathlib import Path
 from typing import ClassVar, Protocol
 
@@ -157,7 +158,15 @@ class DetectingSource(MaskSource):
         advice = [] if found or clip.any_found else self.advice()
         for line in (f"{clip.name} has found {_in_words(found)}", *self.caveats(), *advice):
             clip.note(line)
-        return lambda start, stop: draw(found, start, stop, height, width)
+        return partial(_drawn, found, height, width)
+
+
+def _drawn(found: Sequence[Detection], height: int, width: int, start: int, stop: int) -> np.ndarray:
+    """As `draw`; while nothing comes, goes or moves, a view that repeats one frame."""
+    shown = [one for one in found if one.start < stop and start < one.stop]
+    is_still = all(one.start <= start and stop <= one.stop and not one.path for one in shown)
+    masks = draw(shown, start, start + 1 if is_still else stop, height, width)
+    return np.broadcast_to(masks, (stop - start, height, width))
 
 
 def _in_words(found: Sequence[Detection]) -> str:

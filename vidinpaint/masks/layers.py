@@ -77,8 +77,8 @@ def check_masks(masks: object, shape: tuple[int, ...], name: str) -> None:
 
 
 def _turned(masks: object, turn: Turn) -> Any:
-    """Masks (T, H, W) in another orientation; what else a source returned is refused by `check_masks`."""
-    return np.ascontiguousarray(turn(masks, rows=1)) if isinstance(masks, np.ndarray) and masks.ndim == 3 else masks
+    """A view of masks (T, H, W) in another orientation; what else a source returned is refused by `check_masks`."""
+    return turn(masks, rows=1) if isinstance(masks, np.ndarray) and masks.ndim == 3 else masks
 
 
 @cache

@@ -61,3 +61,11 @@ def test_the_smallest_crops(shape: tuple[int, int, int]) -> None:
     truth = np.full((*shape, 3), 0.5, np.float32)
     template = Template(truth[0, ..., 0], np.ones_like(truth[0]), np.zeros(shape[1:], np.float32))
     np.testing.assert_allclose(restored(blended(truth, template), template), 0.5, atol=0.05)
+
+
+def test_what_is_not_wanted_is_un_blended_but_not_cleaned() -> None:
+    frames, wanted = spoilt(moving()), np.arange(24)[:, None, None] >= 12
+    found, deviation = restore(frames, *unblend(frames, MARK), MARK, Dis().estimate, wanted)
+    np.testing.assert_array_equal(found[12:], restored(frames)[12:])
+    assert (found - moving())[12:, WHERE].std() < 0.4 * ERROR < (found - moving())[:12, WHERE].std() < 1.1 * ERROR
+    assert np.isfinite(deviation).all()

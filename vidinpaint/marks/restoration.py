@@ -5,13 +5,16 @@ frames and of the picture beside the mark against it. It was trained on imposed 
 (`benchmarks/train_restoration.py`).
 """
 
+from functools import partial
+
 import numpy as np
 
+from vidinpaint.core.window import Box
 from vidinpaint.marks.evidence import CHANNELS, Evidence, FindFlow
 from vidinpaint.marks.template import Template
 from vidinpaint.numerics.channels import pixels_where
-from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.numerics.threads import frame_by_frame, in_threads
+from vidinpaint.numerics.tight_boxes import tight_boxes
 from vidinpaint.weights.catalogue import Weights
 from vidinpaint.weights.tiled_network import TiledNetwork
 
@@ -27,31 +30,30 @@ def restore(
     deviation: np.ndarray,
     template: Template,
     find_flow: FindFlow | None,
-    wanted: slice = slice(None),
+    wanted: np.ndarray | bool = True,
 ) -> tuple[np.ndarray, np.ndarray]:
     """Better pixels, float32 (T, h, w, 3) RGB in [0, 1], and their standard deviation, float32 (T, h, w).
 
     For the arguments see `Evidence`. Pixels whose deviation is 0 stay as they are; all others get a finite one.
-    wanted: the frames that the network cleans; the others lose only the error of the template. Default: all
+    wanted  bool (T, h, w): those that the network cleans; the others lose only the error of the template. Default: all
     Raises WeightsError if the network's file is damaged.
     """
     changed = deviation > 0
-    around = bounding_box(np.asarray(changed.any(0)))
-    if around is None:
+    if not changed.any():
         return unblended.copy(), deviation.copy()
-    box = around.expanded(MARGIN, MARGIN, *changed.shape[:0:-1])
-    evidence = Evidence(marked, unblended, deviation, template, find_flow)
+    evidence, cleaned = Evidence(marked, unblended, deviation, template, find_flow), changed & wanted
     network = TiledNetwork(RESTORATION, "our network for restoration", CHANNELS, 4)
-
     pixels, result = frame_by_frame(_roughly, evidence.frames, deviation)
 
-    def restore_frame(t: int) -> None:
-        seen, part = evidence.of_frame(t, box), (t, *box.slices)
-        found = network(seen)
-        pixels[part] = pixels_where(changed[part], np.clip(seen[..., :3] + found[..., :3], 0, 1), pixels[part])
-        result[part] = changed[part] * np.exp(np.minimum(found[..., 3], 0))
+    def clean(box: Box, t: int) -> None:
+        around = box.expanded(MARGIN, MARGIN, *changed.shape[:0:-1])
+        seen, inside, part = evidence.of_frame(t, around), box.within(around).slices, (t, *box.slices)
+        found = network(seen)[inside]
+        pixels[part] = pixels_where(cleaned[part], np.clip(seen[inside][..., :3] + found[..., :3], 0, 1), pixels[part])
+        np.copyto(result[part], np.exp(np.minimum(found[..., 3], 0)), where=cleaned[part])
 
-    in_threads(restore_frame, [t for t in range(len(changed))[wanted] if changed[t].any()])
+    for box in tight_boxes(np.asarray(cleaned.any(0)), MARGIN):
+        in_threads(partial(clean, box), np.flatnonzero(cleaned[:, *box.slices].any((1, 2))).tolist())
     return pixels, result
 
 

@@ -79,8 +79,8 @@ def _add_piece(
     opaque = template.alpha >= OPAQUE if mark.on_panel else opaque_part(template)  # restored, its letters would show
     told = own & ~(np.isinf(uncertainty) & opaque)
     find_flow = None if mark.still else Dis(sparse=True).estimate
-    owned = slice(max(0, window.start - start), max(0, window.stop - start))
-    found, uncertainty = restore(pixels, found, uncertainty, template, find_flow, owned)
+    owned = np.isin(frames, range(len(clip))[window.owned])[:, None, None]
+    found, uncertainty = restore(pixels, found, uncertainty, template, find_flow, told & owned)
     for t, new in zip(frames, in_threads(lambda frame: Part.of(box, *frame), zip(told, found, uncertainty))):
         unblended.parts[t].append(new)
 

@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field, fields
-from functools import partial
 from typing import Any
 
 import numpy as np
@@ -11,9 +10,8 @@ from vidinpaint.core.canvas import InpaintImage
 from vidinpaint.core.errors import SettingError
 from vidinpaint.core.registry import build, load, names
 from vidinpaint.core.settings import Settings, setting
-from vidinpaint.inpainters.exemplar.patchmatch import CuratedPatches, PatchMatch
+from vidinpaint.inpainters.exemplar.patchmatch import PatchMatch
 from vidinpaint.inpainters.exemplar.plain_bars import continue_bars
-from vidinpaint.inpainters.exemplar.repeats import with_repeats
 from vidinpaint.inpainters.interface import ImageInpainter, VideoInpainter, inpaint_array
 from vidinpaint.inpainters.pde.coherence import Coherence
 from vidinpaint.inpainters.pde.harmonic import Harmonic
@@ -95,8 +93,7 @@ class _Synthesis:
             if not mask.any():
                 return image
         if self.curation and type(inpainter) is PatchMatch:
-            patches = partial(inpaint_array, CuratedPatches(inpainter), image, mask)
-            result = with_repeats(patches, image, mask) if inpainter.repeats else patches()
+            result = inpainter.inpaint_curated(image, mask)
         else:
             result = inpaint_array(inpainter, image, mask)
         if self.detail == 1 or isinstance(inpainter, Harmonic):

@@ -53,7 +53,7 @@ from vidinpaint.inpainters.exemplar.repeats import with_repeats
 from vidinpaint.inpainters.exemplar.straight_lines import bridge_lines
 from vidinpaint.inpainters.exemplar.texture import with_texture
 from vidinpaint.inpainters.exemplar.voting import Votes, relax_up_to_edges, vote
-from vidinpaint.inpainters.interface import ImageInpainter
+from vidinpaint.inpainters.interface import ImageInpainter, inpaint_array
 from vidinpaint.inpainters.pde.harmonic import Harmonic
 from vidinpaint.inpainters.scales import Layer, enlarged
 from vidinpaint.numerics.laplace import push_pull
@@ -99,6 +99,13 @@ class PatchMatch(ImageInpainter, Learned):
         """See `ImageInpainter`."""
         inpaint = partial(self._without_repeats, image, mask)
         return with_repeats(inpaint, image, mask) if self.repeats else inpaint()
+
+    def inpaint_curated(
+        self, image: np.ndarray, mask: np.ndarray, sketch: InpaintImage = corrected_lines
+    ) -> np.ndarray:
+        """As `inpaint_array`, by `CuratedPatches` along a sketch. Default: the lines that a network has corrected."""
+        patches = partial(inpaint_array, CuratedPatches(self, sketch), image, mask)
+        return with_repeats(patches, image, mask) if self.repeats and mask.any() else patches()
 
     def _without_repeats(self, image: np.ndarray, mask: np.ndarray) -> np.ndarray:
         result, rest = bridge_lines(image, mask) if self.lines else (image, mask)
@@ -180,7 +187,7 @@ class CuratedPatches(ImageInpainter):
     """What a `PatchMatch` finds along a sketch, `curated`; without repeats, which that network has not seen."""
 
     method: PatchMatch
-    sketch: InpaintImage = corrected_lines
+    sketch: InpaintImage
 
     def margin(self, height: int, width: int) -> int:
         return NEARBY + min(height, width)

@@ -9,7 +9,6 @@ Learners; Zhang 2022, Inpainting at Modern Camera Resolution by Guided PatchMatc
 """
 
 from dataclasses import dataclass
-from functools import partial
 from pathlib import Path
 from typing import ClassVar
 
@@ -17,10 +16,8 @@ import numpy as np
 
 from vidinpaint.core.settings import setting
 from vidinpaint.inpainters.exemplar.line_guide import corrected_lines
-from vidinpaint.inpainters.exemplar.patchmatch import CuratedPatches, PatchMatch
+from vidinpaint.inpainters.exemplar.patchmatch import PatchMatch
 from vidinpaint.inpainters.exemplar.plain_bars import continue_bars
-from vidinpaint.inpainters.exemplar.repeats import with_repeats
-from vidinpaint.inpainters.interface import inpaint_array
 from vidinpaint.inpainters.learned.predicted_shapes import with_predicted_shapes
 from vidinpaint.weights.catalogue import Weights, find
 from vidinpaint.weights.running import (
@@ -62,8 +59,7 @@ class MaePatchMatch(PatchMatch):
         self.check_available()
         if self.lines:
             image, mask = continue_bars(image, mask)
-        patches = partial(inpaint_array, CuratedPatches(self, self._shapes), image, mask)
-        return with_repeats(patches, image, mask) if self.repeats and mask.any() else patches()
+        return self.inpaint_curated(image, mask, self._shapes)
 
     def _shapes(self, image: np.ndarray, mask: np.ndarray) -> np.ndarray:
         return with_predicted_shapes(corrected_lines(image, mask), mask, self._predicted, self.views, self.seed)

@@ -22,9 +22,10 @@ from tqdm import tqdm
 
 from vidinpaint.core.window import Box
 from vidinpaint.detection.footage import Footage
+from vidinpaint.numerics.imagenet import DEVIATION, MEAN
 from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.numerics.resampling import shrunk
-from vidinpaint.tracking.object_in_box import DEVIATION, MEAN, U2NETP
+from vidinpaint.tracking.object_in_box import U2NETP
 from vidinpaint.tracking.pictures import LONGEST
 from vidinpaint.tracking.sam2 import Sam2
 from vidinpaint.tracking.track import KeyMask

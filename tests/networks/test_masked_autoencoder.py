@@ -8,7 +8,8 @@ import torch
 from safetensors.torch import load_file, save_file
 
 from tests.small_networks import small_network
-from vidinpaint.networks.masked_autoencoder import DEVIATION, GRID, MEAN, PATCH
+from vidinpaint.networks.masked_autoencoder import GRID, PATCH
+from vidinpaint.numerics.imagenet import DEVIATION, MEAN
 from vidinpaint.weights.loading import load_network
 
 

@@ -7,8 +7,9 @@ import torch
 from torch import Tensor, nn
 from torch.nn import functional as F
 
+from vidinpaint.numerics.imagenet import DEVIATION, MEAN
+
 GRID, PATCH = 14, 16  # patches of a side of the picture, and pixels of a side of a patch
-MEAN, DEVIATION = (0.485, 0.456, 0.406), (0.229, 0.224, 0.225)  # of ImageNet
 ENCODER_HEAD, DECODER_HEAD = 64, 32  # channels of a head of attention
 EPSILON = 1e-6
 

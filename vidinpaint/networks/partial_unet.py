@@ -10,8 +10,8 @@ from torch import Tensor, nn
 from torch.nn import functional as F
 
 from vidinpaint.networks.partial_conv import PartialConv
+from vidinpaint.numerics.imagenet import DEVIATION, MEAN
 
-MEAN, DEVIATION = (0.485, 0.456, 0.406), (0.229, 0.224, 0.225)  # of ImageNet, for the normalisation of inputs
 SIZES = (7, 5, 5)  # sides of the windows of the first layers; 3 in all others
 MAX_MULTIPLIER = 8  # of the width
 

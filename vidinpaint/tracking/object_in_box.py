@@ -18,6 +18,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.core.window import Box
+from vidinpaint.numerics.imagenet import DEVIATION, MEAN
 from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.numerics.resampling import as_square
 from vidinpaint.tracking.left_out_ends import left_out_ends
@@ -46,7 +47,6 @@ SMALL_PART = 0.05  # relative to the largest part: smaller ones do not count whe
 FILLS, AGREES = 0.6, 0.22  # of the box, and similarity with the views: what reaches neither is no object
 AT_EDGE, IN_MIDDLE = 0.25, 0.75  # probability of the object in a box, if nothing else is known
 CLIPPED, LEAST_RANGE = 0.005, 32  # share of the pixels at both ends of a colour's range, and its codes at least
-MEAN, DEVIATION = np.array([[0.485, 0.456, 0.406], [0.229, 0.224, 0.225]], np.float32)  # of ImageNet
 
 SURROUNDINGS = 0.25  # around the box, relative to its sides: what the model learns not to be the object
 LEAST_OUTSIDE = 0.1  # of what the model sees; with less it would take everything for the object

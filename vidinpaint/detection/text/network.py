@@ -6,6 +6,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.detection.text.probability_map import Found, line_boxes
+from vidinpaint.numerics.imagenet import DEVIATION, MEAN
 from vidinpaint.weights.catalogue import Weights
 from vidinpaint.weights.onnx_network import OnnxNetwork
 
@@ -19,9 +20,8 @@ DETECTOR = Weights(
     bundled=True,
 )
 
-MEAN = np.array((0.485, 0.456, 0.406), np.float32)  # of the training images, in the order that PP-OCR feeds them: BGR
-DEVIATION = np.array((0.229, 0.224, 0.225), np.float32)
-AS_TRAINED = np.column_stack([np.eye(3)[::-1] / 255, -MEAN]) / DEVIATION[:, None]  # from RGB in 0..255
+AS_TRAINED = np.column_stack([np.eye(3)[::-1] / 255, -MEAN]) / DEVIATION[:, None]
+"""From RGB in 0..255. PP-OCR feeds BGR, but does not turn the statistics round."""
 STRIDE = 32  # the network halves its input five times
 LEAST_SCORE = 0.5  # of the mean probability of a line; the value of PP-OCR
 LARGEST_SCALE = 2.0  # of small pictures, whose letters have too few pixels for the network; more shows it nothing new

@@ -15,11 +15,11 @@ from torch import Tensor
 from vidinpaint.core.errors import WeightsError
 from vidinpaint.evaluation.perceptual.tensors import image_tensor
 from vidinpaint.networks.feature_difference import squared_difference
+from vidinpaint.numerics.imagenet import DEVIATION, MEAN
 from vidinpaint.weights.loading import load_network, read_weights
 from vidinpaint.weights.running import deterministic, one_torch_thread, require_installed
 
 EPSILON = 1e-10
-MEAN, DEVIATION = (0.485, 0.456, 0.406), (0.229, 0.224, 0.225)  # of ImageNet's samples in [0, 1]
 BACKBONES = {"Alexnet": "alex", "Vgg16": "vgg"}
 """Names of the networks in the package lpips, by the class of ours."""
 

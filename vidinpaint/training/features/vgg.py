@@ -10,9 +10,9 @@ from torch import Tensor, nn
 
 from vidinpaint.core.errors import SettingError
 from vidinpaint.networks.vgg16 import Vgg16 as Vgg16Network
+from vidinpaint.numerics.imagenet import DEVIATION, MEAN
 
 FILE = "vgg16-397923af.pth"
-MEAN, SPREAD = (0.485, 0.456, 0.406), (0.229, 0.224, 0.225)
 POOLS = (4, 9, 16)
 """Indices of pool1, pool2 and pool3 in `features`."""
 
@@ -28,7 +28,7 @@ class Vgg16(nn.Module):
         super().__init__()
         self.layers = features(_state(path))
         self.register_buffer("mean", torch.tensor(MEAN).reshape(1, 3, 1, 1), persistent=False)
-        self.register_buffer("spread", torch.tensor(SPREAD).reshape(1, 3, 1, 1), persistent=False)
+        self.register_buffer("spread", torch.tensor(DEVIATION).reshape(1, 3, 1, 1), persistent=False)
         self.requires_grad_(False)
 
     def forward(self, image: Tensor) -> list[Tensor]:

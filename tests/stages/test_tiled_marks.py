@@ -6,7 +6,7 @@ import pytest
 
 import vidinpaint
 from tests.detection.text.subtitles import footage
-from tests.marks.test_lattice import H, W, places, words
+from tests.marks.tiles.scene import places, words
 from tests.scenes import psnr
 from vidinpaint.detection.detection import draw
 from vidinpaint.detection.marks import recognised
@@ -16,7 +16,8 @@ from vidinpaint.stages import marks, unblend
 
 pytestmark = pytest.mark.usefixtures("remembering_networks")
 
-LETTERS = words(places(np.array([[110.0, 0.0], [55.0, 66.0]])) + np.array([8, 16]))
+H, W = 200, 320
+LETTERS = words(places(np.array([[110.0, 0.0], [55.0, 66.0]])) + np.array([8, 16]), size=(W, H))
 ALPHA = 0.35 * LETTERS[..., None]
 
 

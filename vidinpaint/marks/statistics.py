@@ -7,6 +7,7 @@ deviation by the factor 1 - alpha. Its edges are in every frame, so that they ar
 
 import numpy as np
 
+from vidinpaint.numerics.gradient_domain import integrated
 from vidinpaint.numerics.median import median
 
 LUMA = np.array([0.299, 0.587, 0.114], np.float32)
@@ -22,15 +23,5 @@ def statistics(frames: np.ndarray) -> np.ndarray:
     that the median of its gradients makes, around 0.
     """
     luma = frames @ LUMA
-    lasting = _integrated(median(np.diff(luma, axis=1)), median(np.diff(luma, axis=2)))
+    lasting = integrated(median(np.diff(luma, axis=1)), median(np.diff(luma, axis=2)), _FADING)
     return np.dstack([frames.mean(0), luma.std(0), luma.min(0), luma.max(0), lasting]).astype(np.float32)
-
-
-def _integrated(down: np.ndarray, across: np.ndarray) -> np.ndarray:
-    """(h, w): the picture with the gradients (h - 1, w) and (h, w - 1); a screened Poisson equation, mirrored."""
-    divergence = np.diff(down, axis=0, prepend=0, append=0) + np.diff(across, axis=1, prepend=0, append=0)
-    height, width = divergence.shape
-    spectrum = np.fft.rfft2(np.pad(divergence, ((0, height), (0, width)), mode="symmetric"))
-    rows, columns = np.arange(2 * height)[:, None] / height, np.arange(width + 1) / width
-    laplacian = 2 * np.cos(np.pi * rows) + 2 * np.cos(np.pi * columns) - 4
-    return np.fft.irfft2(spectrum / (laplacian - _FADING))[:height, :width]

@@ -19,10 +19,10 @@ from vidinpaint.marks.known_mark import place_mark
 from vidinpaint.marks.phases import phases, without_dips
 from vidinpaint.marks.placed import Marks, PlacedMark
 from vidinpaint.marks.remaining_outline import missed_parts
-from vidinpaint.marks.shared_template import shared_templates
 from vidinpaint.marks.template import Template
 from vidinpaint.marks.template_file import read_template
 from vidinpaint.marks.template_fit import is_opaque, is_whole, needs_synthesis, pixels_to_inpaint, template_fits
+from vidinpaint.marks.tiles.shared_template import shared_templates
 from vidinpaint.marks.unblending import OPAQUE
 from vidinpaint.masks.masks import Masks
 from vidinpaint.masks.regions import Region, replaced, still_regions
@@ -71,7 +71,8 @@ class EstimateMarks(Settings):
                     mark = _place(sharing, known) if known else None
                     placed[frames] = [mark] if mark else _estimate(sharing, bool(kinds[frames.region]))
                     progress.advance(1)
-        placed |= {} if known else _copies(placed, info)
+                if not known:
+                    placed |= _copies(together, placed, replace(together[0], kept=kept), detections)
         return Marks(tuple(mark for marks in placed.values() for mark in marks))
 
 
@@ -83,13 +84,14 @@ def _at_the_same_time(regions: Iterable[RegionFrames]) -> list[list[RegionFrames
     return list(together.values())
 
 
-def _copies(placed: dict[RegionFrames, list[PlacedMark]], info: VideoInfo) -> dict[RegionFrames, list[PlacedMark]]:
-    """The regions that show copies of one mark at the same time, with the template that they have in common."""
-    copies: dict[RegionFrames, list[PlacedMark]] = {}
-    for group in _at_the_same_time(placed):
-        marks = [_throughout(frames, placed[frames]) for frames in group]
-        copies |= {group[k]: [mark] for k, mark in shared_templates(marks, info.height, info.width).items()}
-    return copies
+def _copies(
+    group: list[RegionFrames], placed: dict[RegionFrames, list[PlacedMark]], frames: RegionFrames, found: Detections
+) -> dict[RegionFrames, list[PlacedMark]]:
+    """Those regions of the same frames that show copies of one mark, with the template that they have in common."""
+    marks, info = [_throughout(one, placed[one]) for one in group], frames.reader.info
+    is_found = any(one.repeated and one.frames() == (frames.region.start, frames.region.stop) for one in found.all)
+    shared = shared_templates(marks, frames.whole_means, info.height, info.width, is_found)
+    return {group[k]: [mark] for k, mark in shared.items()}
 
 
 def _throughout(frames: RegionFrames, marks: list[PlacedMark]) -> PlacedMark:

@@ -50,9 +50,21 @@ class RegionFrames:
 
     def read(self, numbers: Sequence[int]) -> np.ndarray:
         """float32 (n, h, w, 3) RGB in [0, 1]: some frames of the box."""
+        return self._read(numbers, self.box)
+
+    def whole_means(self, count: int, frames: int) -> np.ndarray:
+        """float32 (count, H, W, 3), or fewer: of so many parts of the time, the mean of up to so many whole frames."""
+        chosen = np.array(choose_frames(self.shots, len(self.region), FRAMES))
+        chosen = np.unique(chosen[np.linspace(0, len(chosen) - 1, count * frames).round().astype(int)])
+        whole = Box(0, 0, self.reader.info.width, self.reader.info.height)
+        return np.stack(
+            [self._read(part.tolist(), whole).mean(0) for part in np.array_split(chosen, count) if part.size]
+        )
+
+    def _read(self, numbers: Sequence[int], box: Box) -> np.ndarray:
         read = (self.kept or KeptFrames(self.reader, self.timeline.pts)).read
         frames = [self.region.start + number for number in numbers]
-        return np.concatenate([rgb_from_planes(read(frame, frame + 1), self.box) for frame in frames])
+        return np.concatenate([rgb_from_planes(read(frame, frame + 1), box) for frame in frames])
 
     def frames_to_share(self) -> KeptFrames:
         """Keeps the frames from which a mark is estimated, for all regions with the same beginning and end."""

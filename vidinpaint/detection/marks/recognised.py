@@ -12,22 +12,20 @@ import numpy as np
 
 from vidinpaint.detection.detection import Detection, covered_share, trimmed
 from vidinpaint.detection.footage import Footage
-from vidinpaint.detection.marks.placement import MOST_OPAQUE, Sighting, sightings, transparent_sightings
+from vidinpaint.detection.marks.placement import Sighting, sightings, transparent_sightings
 from vidinpaint.detection.marks.presence import Pattern, exact_frames, present_samples, shares_of
 from vidinpaint.detection.marks.sampling import Samples
 from vidinpaint.detection.marks.statistics import Gradients, compressed, gradient
+from vidinpaint.detection.marks.tiled import HALO, tiled_pixels
 from vidinpaint.detection.marks.view import CERTAIN, GAP, View, view_in
 from vidinpaint.detection.text.overlay import is_placed as is_subtitle
 from vidinpaint.detection.text.probability_map import FindLines
-from vidinpaint.marks.lattice import shifts_of
 from vidinpaint.marks.statistics import LUMA
-from vidinpaint.marks.tiles import tiled
 from vidinpaint.numerics.morphology import bounding_box, dilate, groups_of
 
 MOVES, NOISE = 3.0, 0.005  # times that a picture varies more in time than its mean has detail, and the least detail
 CONFIDENCE = 0.5  # the least that any mark has
 KNOWN = 0.75  # of the certain pixels of a sighting: with fewer in the masks of known marks, these lack a word
-HALO = 2  # pixels around the copies of a mark: their mean lacks the faintest edges
 RUN, RUNS = 12, 8  # samples that are looked at together, at least; and such runs in a clip, at most
 LONG = 300  # frames of a clip, from which the time that these take hardly counts
 ALONE = 3.0  # times that a mark's pixels change more than those around it, when it comes or goes
@@ -61,8 +59,7 @@ def recognised_marks(
 
 def tiled_marks(footage: Footage, samples: Samples, view: View) -> list[Detection]:
     """The copies of a mark that is repeated all over the frame; view: of whole frames."""
-    shifts = shifts_of((view.matte.changed > CERTAIN) & (view.matte.alpha < MOST_OPAQUE))
-    if not len(shifts) or not (pixels := tiled(view.frames, view.matte.changed, shifts)).any():
+    if (pixels := tiled_pixels(view)) is None:
         return []
     copies = [trimmed(view.box, dilate(view.enlarged(one), HALO)) for one in groups_of(pixels, GAP)]
     times = _times(footage, samples, view, pixels)

@@ -31,7 +31,7 @@ def test_nothing_is_masked_where_copies_are_missing() -> None:
 
 
 def wallpaper() -> np.ndarray:
-    luma = marked(np.full((H, W), 0.4), 0.35 * LETTERS)
+    luma = marked(np.full((H, W), 0.4), 0.35 * LETTERS) * np.linspace(0.7, 1.3, W, dtype=np.float32)
     luma[80:, 150:330] = clutter()[80:, 150:330]
     return luma
 
@@ -42,7 +42,7 @@ SCATTERED = marked(np.zeros((H, W)), 0.5 * words(np.random.default_rng(1).unifor
 @pytest.mark.parametrize(
     "luma",
     [wallpaper(), marked(np.ones((H, W)), LETTERS, 0), SCATTERED],
-    ids=["a wallpaper behind someone", "a table on a page", "labels, three of them as on a lattice"],
+    ids=["an unevenly lit wallpaper behind someone", "a table on a page", "labels, three of them as on a lattice"],
 )
 def test_a_pattern_of_the_picture_is_left(luma: np.ndarray) -> None:
     assert find_lattice(luma) is not None

@@ -25,8 +25,9 @@ SEEN = 0.6  # probability of the network, in the mean of all copies; it also see
 PLAINLY = 0.3  # of the pixels of a mark, of which the network is certain
 POSSIBLE, FAINT = 0.1, 0.6  # else: its mean probability at least, and the opacity at most
 INNER = 0.8  # quantile of the opacity that tells that of the inner pixels
-VARIED = 2 / 255  # see `_variety`: drawn patterns had up to 1.4 levels, marks 3 and mostly over 10
-SMOOTH = 3.0  # pixels: sigma of the blur that leaves what is behind a copy
+VARIED = 1 / 255  # see `_variety`: drawn patterns had up to .9 levels, marks on photos 1.25 and more
+SMOOTH, LIGHT = 3.0, 8.0  # pixels: sigmas of the blur that leaves what is behind a copy, and only the light on that
+WIDEST = 0.6  # of the frame, that the pixels of a mark cover
 COVERED = 0.05  # of the pixels of a pattern, that are missing where something is in front of it
 
 
@@ -37,7 +38,7 @@ def tiled_pixels(view: View) -> np.ndarray | None:
     if lattice is None:
         return None
     pixels = strokes_of(luma, lattice) | (lattice.unfolded(lattice.mean(matte.changed)) > SEEN)
-    if not pixels.any() or matte.changed[pixels].mean() < POSSIBLE:
+    if not 0 < pixels.mean() < WIDEST or matte.changed[pixels].mean() < POSSIBLE:
         return None
     template = tiled_template(view.mean[None], dilate(pixels, HALO), lattice)
     missing = _missing(view.mean, pixels, template)
@@ -50,8 +51,8 @@ def tiled_pixels(view: View) -> np.ndarray | None:
 
 
 def _variety(luma: np.ndarray, lattice: Lattice) -> float:
-    """The median difference between what is behind one copy and behind the next."""
-    ground = cv2.GaussianBlur(luma, (0, 0), SMOOTH)
+    """The median difference between what is behind one copy and behind the next, however they are lit."""
+    ground = cv2.GaussianBlur(luma, (0, 0), SMOOTH) - cv2.GaussianBlur(luma, (0, 0), LIGHT)
     tiles = np.ma.stack([np.ma.array(tile, mask=~inside) for tile, inside in lattice.tiles(ground)])
     return float(np.ma.median(np.abs(tiles - np.ma.median(tiles, axis=0))))
 

@@ -9,15 +9,15 @@ import numpy as np
 from vidinpaint.marks.tiles.lattice import Lattice
 from vidinpaint.marks.tiles.search import detail_of
 
-AROUND = 6.0  # pixels: sigma of the surroundings of a pixel
+AROUND = 12.0  # pixels: sigma of the surroundings of a pixel
 SHOWN = 0.6  # of the detail that all copies have in common
+CHANCE = 0.02  # of the mean product of details: without this allowance, those that agree by chance would be chosen
 
 
-def presence(luma: np.ndarray, lattice: Lattice) -> list[np.ndarray]:
-    """bool (h, w) for each tile of a picture float32 in [0, 1]: where it is in the frame and looks like the others."""
-    detail = detail_of(luma)
-    common = lattice.mean(detail)
-    least = SHOWN * cv2.GaussianBlur(common**2, (0, 0), AROUND)
-    return [
-        inside & (cv2.GaussianBlur(tile * common, (0, 0), AROUND) > least) for tile, inside in lattice.tiles(detail)
-    ]
+def presence(luma: np.ndarray, lattice: Lattice) -> np.ndarray:
+    """bool (N, h, w): where each tile of a picture float32 in [0, 1] is in the frame, and looks like the others."""
+    tiles, inside = (np.stack(one) for one in zip(*lattice.tiles(detail_of(luma))))
+    tiles, count = tiles * inside, inside.sum(0, dtype=np.float32)
+    others = (tiles.sum(0) - tiles) / np.maximum(count - 1, 1)
+    alike = np.stack([cv2.GaussianBlur(product, (0, 0), AROUND) for product in tiles * others])
+    return np.asarray(inside & (alike > SHOWN * alike.sum(0) / np.maximum(count, 1) - CHANCE))

@@ -40,6 +40,12 @@ def test_a_mark_that_holds_only_a_part_of_it_is_not_enough(mark: Detection) -> N
     assert text_beside(mark, MARKED)
 
 
+def test_several_copies_of_a_repeated_mark_are_no_line() -> None:
+    left_half = np.arange(MARK.box.width) < 100
+    copies = tuple(replace(MARK, mask=MARK.mask & half, repeated=True) for half in (left_half, ~left_half))
+    assert not Text(size=WIDTH).detect(replace(footage(MARKED), known=copies))
+
+
 def test_a_caption_in_front_of_a_mark_is_found() -> None:
     caption = text_layer("We should go", 90, 96, 2)
     frames = blend(blend(background(FRAMES, 0), WORD, lambda _: 0.25), caption, lambda frame: frame >= 18)

@@ -4,27 +4,40 @@ A half-transparent word looks different before every background. Searched for as
 animated, and gets masks that change and take in parts of the picture: under these it could not be un-blended.
 """
 
+from dataclasses import replace
+
 import cv2
 import numpy as np
 
 from vidinpaint.core.window import Box
-from vidinpaint.detection.detection import Detection
+from vidinpaint.detection.detection import Detection, draw, trimmed
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.text.clocks import lasts
 from vidinpaint.detection.text.samples import Track
 
 GAP = 0.6  # heights of a line: if so much of its length is not masked, the mark lacks a letter
+APART = 2.0  # the same for a repeated mark, several copies of which may be taken for one line
 USUAL = 9  # frames of which the median is the usual look of a mark
 ADDED, NOISE = 1.6, 2.0  # times as many new edges in a line as around it, and grey levels per pixel, of another text
 
 
 def without_marks(tracks: list[Track], footage: Footage) -> list[Track]:
     """The tracks that are none of the lasting marks in `footage.known`."""
-    for mark in footage.known:
+    for mark in _with_copies_joined(footage):
         if mark.kind == "mark" and lasts(mark, footage):
             own = _showing_only(mark, [track for track in tracks if _is_covered(track, mark)], footage)
             tracks = [track for track in tracks if track not in own]
     return tracks
+
+
+def _with_copies_joined(footage: Footage) -> list[Detection]:
+    """What is known, with the copies of a repeated mark as one."""
+    copies, joined = [one for one in footage.known if one.repeated], []
+    for one in {one.frames(): one for one in copies}.values():
+        masks = draw(copies, one.middle, one.middle + 1, footage.height, footage.width)
+        box, mask = trimmed(Box(0, 0, footage.width, footage.height), masks[0])
+        joined.append(replace(one, box=box, mask=mask))
+    return [one for one in footage.known if not one.repeated] + joined
 
 
 def _is_covered(track: Track, mark: Detection) -> bool:
@@ -38,7 +51,7 @@ def _is_covered(track: Track, mark: Detection) -> bool:
 def _holds(mark: Detection, line: Box) -> bool:
     mask = mark.drawn(line)
     gaps = (np.diff(np.flatnonzero(np.r_[True, mask.any(axis), True])).max() - 1 for axis in (0, 1))
-    return all(gap < most * line.height for gap, most in zip(gaps, (GAP, GAP / 2)))
+    return all(gap < most * line.height for gap, most in zip(gaps, (APART if mark.repeated else GAP, GAP / 2)))
 
 
 def _showing_only(mark: Detection, tracks: list[Track], footage: Footage) -> set[Track]:

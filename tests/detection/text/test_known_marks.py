@@ -46,11 +46,12 @@ def test_several_copies_of_a_repeated_mark_are_no_line() -> None:
     assert not Text(size=WIDTH).detect(replace(footage(MARKED), known=copies))
 
 
-def test_a_caption_in_front_of_a_mark_is_found() -> None:
+@pytest.mark.parametrize("start", [18, 10], ids=["briefly", "most of the time"])
+def test_a_caption_in_front_of_a_mark_is_found(start: int) -> None:
     caption = text_layer("We should go", 90, 96, 2)
-    frames = blend(blend(background(FRAMES, 0), WORD, lambda _: 0.25), caption, lambda frame: frame >= 18)
+    frames = blend(blend(background(FRAMES, 0), WORD, lambda _: 0.25), caption, lambda frame: frame >= start)
     text = np.zeros((FRAMES, HEIGHT, WIDTH), bool)
-    text[18:] = caption[1][..., 0] > 0.5
+    text[start:] = caption[1][..., 0] > 0.5
     assert left(text, text_beside(MARK, frames)) < 0.05
 
 

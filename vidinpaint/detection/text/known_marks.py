@@ -17,7 +17,7 @@ from vidinpaint.detection.text.samples import Track
 
 GAP = 0.6  # heights of a line: if so much of its length is not masked, the mark lacks a letter
 APART = 2.0  # the same for a repeated mark, several copies of which may be taken for one line
-USUAL = 9  # frames of which the median is the usual look of a mark
+USUAL, FEWEST = 9, 3  # frames of which the median is the usual look of a mark; and of those that lack a line
 ADDED, NOISE = 1.6, 2.0  # times as many new edges in a line as around it, and grey levels per pixel, of another text
 
 
@@ -55,7 +55,7 @@ def _holds(mark: Detection, line: Box) -> bool:
 
 
 def _showing_only(mark: Detection, tracks: list[Track], footage: Footage) -> set[Track]:
-    """Those that add no edges to what is always there, as a caption in front of the mark would."""
+    """Those that add no edges to what is there at other times, as a caption in front of the mark would."""
     if not tracks:
         return set()
     wide = mark.box.expanded(mark.box.height, mark.box.height, footage.width, footage.height)
@@ -63,11 +63,13 @@ def _showing_only(mark: Detection, tracks: list[Track], footage: Footage) -> set
     def picture(frame: int) -> np.ndarray:
         return footage.grey(frame, frame + 1)[0][wide.slices].astype(np.float32)
 
-    usual = np.median([picture(frame) for frame in footage.spread(mark.start, mark.stop, USUAL)], axis=0)
+    pictures = {frame: picture(frame) for frame in footage.spread(mark.start, mark.stop, USUAL)}
     own = set()
     for track in sorted(tracks, key=lambda one: one.in_the_middle()[0]):
         frame, box = track.in_the_middle()
         seen = box.intersection(wide)
+        without = [one for number, one in pictures.items() if not track.first <= number <= track.last]
+        usual = np.median(without if len(without) >= FEWEST else list(pictures.values()), axis=0)
         if seen and not _adds_edges(picture(frame) - usual, seen.within(wide)):
             own.add(track)
     return own

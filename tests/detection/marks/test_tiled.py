@@ -30,8 +30,16 @@ def test_nothing_is_masked_where_copies_are_missing() -> None:
     assert pixels[(LETTERS - cover) > 0.5].mean() < 0.1
 
 
-def wallpaper() -> np.ndarray:
-    luma = marked(np.full((H, W), 0.4), 0.35 * LETTERS) * np.linspace(0.7, 1.3, W, dtype=np.float32)
+LIGHT = np.linspace(0.7, 1.3, W, dtype=np.float32)
+JOINTS = (np.indices((H, W)) % np.array([40, 70])[:, None, None] < 2).any(0)
+
+
+def test_faint_lines_before_a_plain_wall_are_found() -> None:
+    assert found_in(marked(np.full((H, W), 0.6) * LIGHT, 0.2 * JOINTS)) is not None
+
+
+def behind_someone(pattern: np.ndarray) -> np.ndarray:
+    luma = marked(np.full((H, W), 0.4), 0.35 * pattern) * LIGHT
     luma[80:, 150:330] = clutter()[80:, 150:330]
     return luma
 
@@ -41,8 +49,8 @@ SCATTERED = marked(np.zeros((H, W)), 0.5 * words(np.random.default_rng(1).unifor
 
 @pytest.mark.parametrize(
     "luma",
-    [wallpaper(), marked(np.ones((H, W)), LETTERS, 0), SCATTERED],
-    ids=["an unevenly lit wallpaper behind someone", "a table on a page", "labels, three of them as on a lattice"],
+    [behind_someone(LETTERS), behind_someone(JOINTS), marked(np.ones((H, W)), LETTERS, 0), SCATTERED],
+    ids=["a wallpaper", "a tiled wall", "a table on a page", "labels, three of them as on a lattice"],
 )
 def test_a_pattern_of_the_picture_is_left(luma: np.ndarray) -> None:
     assert find_lattice(luma) is not None

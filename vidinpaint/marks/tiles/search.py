@@ -24,7 +24,7 @@ SLANT = 0.25  # sine of the angle between these two, at least
 REACH, FITS = 1.2, 3  # pixels by which a peak may lie beside the lattice; and times that this is fitted to its peaks
 EVIDENT = 5.0  # see `_evidence`
 WORD = 6.0  # pixels: sigma of the places at which copies are compared
-UNLIKE, ALTERNATING = 0.15, 0.35  # see `_unshared`
+UNLIKE, ALTERNATING = 0.15, 0.3  # see `_unshared`
 HALVES = [[2, 0], [0, 1]], [[1, 0], [0, 2]], [[1, 1], [1, -1]]  # the three ways to take every second copy
 
 

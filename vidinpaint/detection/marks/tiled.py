@@ -30,7 +30,7 @@ UNEVEN = 2 / 255  # `_variety` of what is behind the copies: drawn patterns with
 VARIED = 1 / 255  # the same without the light: patterns had up to .9 levels, marks on photos 1.25 and more
 SMOOTH, LIGHT = 3.0, 8.0  # pixels: sigmas of the blur that leaves what is behind a copy, and only the light on that
 WIDEST = 0.6  # of the frame, that the pixels of a mark cover
-SQUARE = 80  # pixels
+SQUARE = 80  # pixels: side of the pieces of a grid, each of which may be missing
 COVERED = 0.05  # of the pixels of a pattern, that are missing where something is in front of it
 
 
@@ -75,8 +75,7 @@ def _missing(picture: np.ndarray, pixels: np.ndarray, template: Template) -> np.
         assert box is not None
         box = box.expanded(GAP, GAP, *pixels.shape[::-1])
         support, part = dilate(copy[box.slices], HALO), template.part(box)
-        factor, deviation = opacity_factors(
-            picture[None, *box.slices], replace(part, alpha=part.alpha * support), support
-        )
+        alone = replace(part, alpha=part.alpha * support)
+        factor, deviation = opacity_factors(picture[None, *box.slices], alone, support)
         missing |= copy & (factor + deviation < 0.5)
     return missing

@@ -45,12 +45,14 @@ def shared_templates(
     told = [mark for mark in marks if mark.confidence and mark.template.means and not mark.on_panel]
     if not _are_spread(marks if found else told, height, width):
         return {}
-    pictures = read(PICTURES, FRAMES)
-    if not (lattice := _lattice_of(pictures.mean(0) @ LUMA)):
-        return {}
     given = np.zeros((height, width), bool)
     for mark in marks:
         given[mark.box.slices] |= mark.given
+    if _quadrants_of(given) < 3:  # such as two logos in opposite corners: no frames are read for them
+        return {}
+    pictures = read(PICTURES, FRAMES)
+    if not (lattice := _lattice_of(pictures.mean(0) @ LUMA)):
+        return {}
     repeated = dilate(lattice.unfolded(lattice.mean(given)) > 0.5, 1)
     copies = {k: mark for k, mark in enumerate(marks) if repeated[mark.box.slices][mark.given].mean() > ALIKE}
     told = [mark for mark in copies.values() if mark in told]
@@ -65,6 +67,11 @@ def shared_templates(
 def _are_spread(marks: list[PlacedMark], height: int, width: int) -> bool:
     around = reduce(Box.union, (mark.box for mark in marks)) if marks else None
     return around is not None and 2 * around.width > width and 2 * around.height > height
+
+
+def _quadrants_of(mask: np.ndarray) -> int:
+    """In how many quarters of the picture a mask has pixels."""
+    return sum(bool(part.any()) for half in np.array_split(mask, 2) for part in np.array_split(half, 2, axis=1))
 
 
 def _lattice_of(luma: np.ndarray) -> Lattice | None:

@@ -11,7 +11,8 @@ import signal
 import subprocess
 import sys
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any
 from urllib.request import Request, urlopen
@@ -76,17 +77,46 @@ def wait(running: subprocess.Popen[str]) -> None:
 
 def inpainted(out: Path, at_least: int) -> list[dict[str, Any]]:
     """The events of inpainted windows, once there are that many."""
-    deadline = time.monotonic() + PATIENCE
-    while not (out / ".vidinpaint" / "events.jsonl").exists() or len(events_so_far(out)) < at_least:
-        assert time.monotonic() < deadline
-        time.sleep(0.01)
+    until(lambda: (out / ".vidinpaint" / "events.jsonl").exists() and len(events_so_far(out)) >= at_least)
     return events_so_far(out)
 
 
-def events_so_far(out: Path) -> list[dict[str, Any]]:
+def until(reached: Callable[[], object]) -> None:
+    deadline = time.monotonic() + PATIENCE
+    while not reached():
+        assert time.monotonic() < deadline
+        time.sleep(0.01)
+
+
+def events_so_far(out: Path, kind: str = "inpainted") -> list[dict[str, Any]]:
     text = (out / ".vidinpaint" / "events.jsonl").read_text()
     lines = text[: text.rfind("\n") + 1].splitlines()
-    return [event for event in map(json.loads, lines) if event["event"] == "inpainted"]
+    return [event for event in map(json.loads, lines) if event["event"] == kind]
+
+
+def process_of(event: dict[str, Any]) -> int:
+    return int(event["by"].rpartition(":")[2])
+
+
+@contextmanager
+def workers_halted(out: Path, count: int) -> Iterator[None]:
+    """Halt each of so many workers after its first window, until the block ends.
+
+    On a fast machine, the first worker is otherwise done with all clips before the last has started.
+    """
+    halted: set[int] = set()
+    done: list[dict[str, Any]] = []
+    try:
+        while len(halted) < count:
+            done = inpainted(out, len(done) + 1)
+            for process in set(map(process_of, done)) - halted:
+                os.kill(process, signal.SIGSTOP)
+                halted.add(process)
+        yield
+    finally:
+        for process in halted:
+            with suppress(ProcessLookupError):
+                os.kill(process, signal.SIGCONT)
 
 
 def same(out: Path, undisturbed: Path) -> None:
@@ -98,7 +128,10 @@ def test_three_nodes_give_what_one_process_gives(
     cluster: Cluster, source: Path, undisturbed: Path, tmp_path: Path
 ) -> None:
     """Then Prometheus sees what was done: Ray's agent on the node of the driver offers what the driver counts."""
-    wait(start(cluster, source, tmp_path / "out", workers=3))
+    running = start(cluster, source, tmp_path / "out", workers=3)
+    with workers_halted(tmp_path / "out", 3):
+        assert running.poll() is None
+    wait(running)
     same(tmp_path / "out", undisturbed)
     assert len({event["by"] for event in events(tmp_path / "out", "inpainted")}) == 3
     assert len(events(tmp_path / "out", "inpainted")) == 3 * WINDOWS
@@ -122,7 +155,7 @@ def metrics_with_all_windows(cluster: Cluster) -> str:
 @pytest.mark.slow
 def test_a_worker_that_is_killed(cluster: Cluster, source: Path, undisturbed: Path, tmp_path: Path) -> None:
     running = start(cluster, source, tmp_path / "out")
-    os.kill(int(inpainted(tmp_path / "out", 3)[-1]["by"].rpartition(":")[2]), signal.SIGKILL)
+    os.kill(process_of(inpainted(tmp_path / "out", 3)[-1]), signal.SIGKILL)
     wait(running)
     assert len(events(tmp_path / "out", "lost")) == 1
     assert len(events(tmp_path / "out", "inpainted")) == 3 * WINDOWS
@@ -156,10 +189,9 @@ def stored_windows(out: Path) -> int:
 @pytest.mark.slow
 def test_a_node_that_is_lost(cluster: Cluster, source: Path, undisturbed: Path, tmp_path: Path) -> None:
     running = start(cluster, source, tmp_path / "out", workers=3)
-    done = inpainted(tmp_path / "out", 3)
-    while len({event["by"] for event in done}) < 3:  # a worker that has no task yet would not be missed
-        done = inpainted(tmp_path / "out", len(done) + 1)
-    cluster.remove_node(cluster.list_all_nodes()[-1], allow_graceful=False)
+    with workers_halted(tmp_path / "out", 3):  # a worker that has no task yet would not be missed
+        cluster.remove_node(cluster.list_all_nodes()[-1], allow_graceful=False)
+        until(lambda: events_so_far(tmp_path / "out", "lost") or running.poll() is not None)
     _, shown = running.communicate(timeout=120)
     if running.returncode == 0:
         assert len(events(tmp_path / "out", "lost")) >= 1

@@ -1,13 +1,18 @@
 """A source that shows the background where a thing has come is not used, or the thing's colour would spread as glow."""
 
 from dataclasses import replace
+from types import SimpleNamespace
 
 import numpy as np
 
 from tests.propagation.test_propagate import uniform_flow
 from tests.scenes import box_masks
+from vidinpaint.core.canvas import Canvas, Source
 from vidinpaint.core.flow_pair import FlowPair
+from vidinpaint.core.window import Window
+from vidinpaint.propagation.exposure import Levels
 from vidinpaint.propagation.propagate import LENIENT, propagate, propagate_once
+from vidinpaint.stages.propagate import Propagate
 
 H, W = 80, 140
 MASKS = box_masks(2, H, W, (30, 20, 90, 40)) & np.array([False, True])[:, None, None]
@@ -71,3 +76,13 @@ def test_other_light_all_around_is_no_misfit() -> None:
     pixels[1] += 0.2
     propagate(pixels, unknown, FLOW)
     assert not unknown.any()
+
+
+def test_what_would_glow_under_a_subtitle_is_dropped_too() -> None:
+    pixels, moving = with_thing(0.6), MASKS.copy()
+    clip, window = SimpleNamespace(height=720, format=SimpleNamespace(chroma_x=0)), Window(0, 0, 2, 0, 2, 0, ())
+    canvas = Canvas(pixels, moving * np.uint8(Source.UNFILLED))
+    result = Propagate()(clip, canvas, moving, FLOW, window, Levels.none(2))  # type: ignore[arg-type]
+    assert result.thin is not None
+    assert result.unfilled[1, 30:50, 30:40].all()
+    assert not result.unfilled[1, :, 80:].any()

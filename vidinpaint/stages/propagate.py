@@ -46,7 +46,9 @@ class Propagate:
         if np.array_equal(thin, moving[owned]) and come_and_go(moving):  # a strict round first gained nothing here
             strain = np.zeros(moving.shape, np.uint8)
             bleeds = clip.format.chroma_x > 0 and not is_tinted(pixels, moving, exposure)
-            propagate_once(pixels, unknown, flow, LENIENT, owned, strain, luma=at_rest.luma, bleeds=bleeds)
+            propagate_once(
+                pixels, unknown, flow, LENIENT, owned, strain, luma=at_rest.luma, must_fit=True, bleeds=bleeds
+            )
         else:
             strain = propagate(pixels, unknown, flow, owned, at_rest.luma)
         luma = None if at_rest.luma is None else at_rest.luma[owned]

@@ -58,6 +58,7 @@ from vidinpaint.numerics.threads import few_at_once, made_ahead
 ROUNDS = 3  # of looking for short words beside those that were found, each of which may tell of another one
 LONG = 2.0  # seconds in which a letter would have been found more than once
 SEVERAL = 0.8  # seconds of which three frames are sampled
+OUTSIDE, BOXED = 0.3, 0.85  # share of a mask beyond the box of its line; that of a rectangle which a shaded box fills
 TALLEST = 0.2  # of the frame's height; what is higher is no line of subtitles or credits
 TALLEST_TITLE, CERTAIN = 1 / 3, 0.97  # the same of a title, and the score of the detector that such a line needs
 
@@ -141,6 +142,7 @@ def _resting_lines(
         if not place.page:
             styles[line] = look.track.box, LetterEdges.of(glyphs.statistics.level, glyphs.mask)
         sure = place.subtitle or not _is_doubtful(look.track, seconds(footage, start, stop))
+        sure = sure and not _is_figure(line, look.track)
         if scene or (sure and is_overlay(look, glyphs, (start, stop), visibility, activity.values, footage, place)):
             found.append(line)
         elif (start, stop) not in footage.shots:
@@ -271,6 +273,12 @@ def _is_doubtful(track: Track, lasting: float) -> bool:
     """Whether something short was taken for text only once: with a low score, or although it lasts so many seconds."""
     is_once = len(track.found) == 1 and track.box.width < WIDE * track.box.height
     return is_once and (track.confidence < SURE or lasting > SEVERAL)
+
+
+def _is_figure(line: Detection, track: Track) -> bool:
+    """Whether something short goes on far beyond where it was read, and is no box: a drawn figure looks like a sign."""
+    outside = 1 - line.drawn(track.box).sum() / line.mask.sum()
+    return bool(track.box.width < WIDE * track.box.height and outside > OUTSIDE and line.mask.mean() < BOXED)
 
 
 def _counts(line: Found, footage: Footage, only: Area, without: Area) -> bool:

@@ -30,6 +30,7 @@ from vidinpaint.stages.replaced_surroundings import MeetSurroundings
 from vidinpaint.stages.resting import FindMoving, PropagateAtRest
 from vidinpaint.stages.ringing import ClearRinging, FindTextRims
 from vidinpaint.stages.scan import ScanWithFields
+from vidinpaint.stages.shaded_boxes import SeeThroughShades
 from vidinpaint.stages.shading import MatchShading
 from vidinpaint.stages.shadows import (
     ChooseShadows,
@@ -79,7 +80,8 @@ graph = Graph(
     separated=SeparateCompanions(),
     seamless=MeetSurroundings(),
     whole=ShowThingsBehind(),
-    restored=RestoreExposure(),
+    exposed=RestoreExposure(),
+    restored=SeeThroughShades(),
     inpainted=MatchBlur(),
     with_grain=Finish(),
     finished=LiftShadow(),

@@ -21,6 +21,7 @@ from vidinpaint.stages.reference_frames import CompleteReferenceFrames
 from vidinpaint.stages.resting import FindMoving, PropagateAtRest
 from vidinpaint.stages.scan import ScanWithFields
 from vidinpaint.stages.sequences import JOIN_AND_WRITE
+from vidinpaint.stages.shaded_boxes import SeeThroughShades
 from vidinpaint.stages.shading import MatchShading
 from vidinpaint.stages.unblend import CropUnblended, CropUnknown, FuseUnblended, Unblend
 
@@ -50,7 +51,8 @@ graph = Graph(
     completed=Inpaint(),
     steady=ReduceFlicker(),
     whole=FuseUnblended(),
-    restored=RestoreExposure(),
+    exposed=RestoreExposure(),
+    restored=SeeThroughShades(),
     inpainted=MatchBlur(),
     finished=Finish(),
     checked=Check(retries=False),  # under thin marks they gain nothing, at up to three times the time

@@ -1,0 +1,91 @@
+"""SeeThroughShades: what the shaded box of a subtitle lets through corrects what was inpainted there."""
+
+from dataclasses import dataclass
+from functools import reduce
+from typing import ClassVar, NamedTuple
+
+import numpy as np
+
+from vidinpaint.core.canvas import Canvas, Source
+from vidinpaint.core.clip import Clip
+from vidinpaint.core.graph import Phase
+from vidinpaint.core.settings import Settings, setting
+from vidinpaint.core.window import Box, Window
+from vidinpaint.detection.detection import Detection, Detections, draw
+from vidinpaint.detection.footage import sample_frames
+from vidinpaint.marks.shaded_boxes.correction import corrected
+from vidinpaint.marks.shaded_boxes.fit import Shade, fit_shade
+from vidinpaint.numerics.morphology import bounding_box
+from vidinpaint.numerics.threads import in_threads
+from vidinpaint.video.info import VideoInfo
+from vidinpaint.video.pixels.colour import rgb_from_planes
+from vidinpaint.video.readers import Reader
+
+FILLED = 0.75  # of the rectangle around it, by the mask of a line that may have a shaded box
+FRAMES, MARGIN = 16, 8  # to which a shade is fitted; pixels around boxes that are seen with them
+LETTERS, FADED = 0.95, 0.04  # quantile of a box that is the brightness of its letters; by which it differs in a fade
+
+
+class _Shaded(NamedTuple):
+    """A shade in a box of the crop, and the frames of the canvas in which it is whole."""
+
+    box: Box
+    shade: Shade
+    frames: list[int]
+
+
+@dataclass(frozen=True)
+class SeeThroughShades(Settings):
+    """Corrects the inpainted boxes of subtitles by what they let through; not where a window is inpainted in blocks."""
+
+    on: bool = setting(True, "Whether what shows through the dark box of a subtitle that was found is kept.")
+    name: ClassVar[str] = "shaded_boxes"
+    phase: ClassVar[Phase] = "compute"
+    changes: ClassVar[str] = "exposed"
+
+    def __call__(
+        self, reader: Reader, detections: Detections, clip: Clip, crop: Box, window: Window, exposed: Canvas
+    ) -> Canvas:
+        found = (one for one in detections.all if one.start < window.stop and window.start < one.stop)
+        lines = [one for one in found if one.kind == "text" and not one.path and one.mask.mean() >= FILLED]
+        if not (self.on and lines and exposed.block == 1):
+            return exposed
+        owned = clip.cut(window.start, window.stop)
+        boxes = list(filter(None, in_threads(lambda line: _shaded(line, reader.info, owned, crop, exposed), lines)))
+        frames = sorted({t for one in boxes for t in one.frames})
+        in_threads(lambda t: _correct(t, [one for one in boxes if t in one.frames], owned, crop, exposed), frames)
+        return exposed
+
+
+def _shaded(line: Detection, info: VideoInfo, owned: Clip, crop: Box, canvas: Canvas) -> _Shaded | None:
+    times = np.arange(max(line.start, owned.first), min(line.stop, owned.first + len(owned))) - owned.first
+    drawn = draw([line], line.start, line.start + 1, *info.shown_size[::-1])[0]
+    mask = info.turn.inverse()(drawn)[crop.slices]
+    if not (box := bounding_box(mask)):
+        return None
+    mask = mask[box.slices]
+    times = times[canvas.source[times, *box.slices][:, mask].all(1)]  # `redo` may have replaced the masks
+    if not len(times):
+        return None
+
+    def observed(t: int) -> np.ndarray:
+        return np.asarray(rgb_from_planes(owned.frame(t), box.moved(crop.x, crop.y))[0])
+
+    letters = np.array([np.quantile(observed(t)[mask, 1], LETTERS) for t in times])
+    whole = times[np.abs(letters - np.quantile(letters, 0.5, method="higher")) < FADED]
+    some = whole[sample_frames(0, len(whole), FRAMES)]
+    shade = fit_shade(np.stack([observed(t) for t in some.tolist()]), canvas.pixels[some, *box.slices], mask)
+    return shade and _Shaded(box, shade, whole.tolist())
+
+
+def _correct(t: int, boxes: list[_Shaded], owned: Clip, crop: Box, canvas: Canvas) -> None:
+    around = reduce(Box.union, (one.box for one in boxes)).expanded(MARGIN, MARGIN, crop.width, crop.height)
+    observed = rgb_from_planes(owned.frame(t), around.moved(crop.x, crop.y))[0]
+    behind, gain = np.zeros_like(observed), np.zeros(observed.shape[:2], np.float32)
+    for box, shade, _ in boxes:
+        own = box.within(around).slices
+        picture, shown = shade.undone(observed[own])
+        behind[own][shown], gain[own][shown] = picture[shown], shade.gain
+    pixels, source = canvas.pixels[t][around.slices], canvas.source[t][around.slices]
+    pixels[:], weight = corrected(pixels, behind, gain, source.astype(bool))
+    source[weight > 0.5] = Source.UNBLENDED

@@ -80,7 +80,7 @@ def test_other_light_all_around_is_no_misfit() -> None:
 
 def test_what_would_glow_under_a_subtitle_is_dropped_too() -> None:
     pixels, moving = with_thing(0.6), MASKS.copy()
-    clip, window = SimpleNamespace(height=720, format=SimpleNamespace(chroma_x=0)), Window(0, 0, 2, 0, 2, 0, ())
+    clip, window = SimpleNamespace(height=720, format=SimpleNamespace(chroma_x=0)), Window(0, 0, 0, 2, 0, 2)
     canvas = Canvas(pixels, moving * np.uint8(Source.UNFILLED))
     result = Propagate()(clip, canvas, moving, FLOW, window, Levels.none(2))  # type: ignore[arg-type]
     assert result.thin is not None

@@ -71,7 +71,7 @@ def _shaded(line: Detection, info: VideoInfo, owned: Clip, crop: Box, canvas: Ca
     def observed(t: int) -> np.ndarray:
         return np.asarray(rgb_from_planes(owned.frame(t), box.moved(crop.x, crop.y))[0])
 
-    letters = np.array([np.quantile(observed(t)[mask, 1], LETTERS) for t in times])
+    letters = np.array([np.quantile(observed(t)[mask, 1], LETTERS) for t in times.tolist()])
     whole = times[np.abs(letters - np.quantile(letters, 0.5, method="higher")) < FADED]
     some = whole[sample_frames(0, len(whole), FRAMES)]
     shade = fit_shade(np.stack([observed(t) for t in some.tolist()]), canvas.pixels[some, *box.slices], mask)

@@ -79,10 +79,11 @@ def test_other_light_all_around_is_no_misfit() -> None:
 
 
 def test_what_would_glow_under_a_subtitle_is_dropped_too() -> None:
-    pixels, moving = with_thing(0.6), MASKS.copy()
-    clip, window = SimpleNamespace(height=720, format=SimpleNamespace(chroma_x=0)), Window(0, 0, 0, 2, 0, 2)
+    shown = [0, *[1] * 11]  # it stays in its place, unlike the mask of an object
+    pixels, moving = with_thing(0.6)[shown], MASKS[shown]
+    clip, window = SimpleNamespace(height=720, format=SimpleNamespace(chroma_x=0)), Window(0, 0, 0, 12, 0, 12)
     canvas = Canvas(pixels, moving * np.uint8(Source.UNFILLED))
-    result = Propagate()(clip, canvas, moving, FLOW, window, Levels.none(2))  # type: ignore[arg-type]
+    result = Propagate()(clip, canvas, moving, doubtful(12), window, Levels.none(12))  # type: ignore[arg-type]
     assert result.thin is not None
     assert result.unfilled[1, 30:50, 30:40].all()
     assert not result.unfilled[1, :, 80:].any()

@@ -17,6 +17,8 @@ from vidinpaint.marks.shaded_boxes.correction import corrected
 from vidinpaint.marks.shaded_boxes.fit import Shade, fit_shade
 from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.numerics.threads import in_threads
+from vidinpaint.stages.inpaint import LINES, QUICK_LINES
+from vidinpaint.stages.uses_inpainters import image_synthesis
 from vidinpaint.video.info import VideoInfo
 from vidinpaint.video.pixels.colour import rgb_from_planes
 from vidinpaint.video.readers import Reader
@@ -87,5 +89,6 @@ def _correct(t: int, boxes: list[_Shaded], owned: Clip, crop: Box, canvas: Canva
         picture, shown = shade.undone(observed[own])
         behind[own][shown], gain[own][shown] = picture[shown], shade.gain
     pixels, source = canvas.pixels[t][around.slices], canvas.source[t][around.slices]
-    pixels[:], weight = corrected(pixels, behind, gain, source.astype(bool))
+    along_lines = image_synthesis(LINES, {LINES: QUICK_LINES}, 1.0)
+    pixels[:], weight = corrected(pixels, behind, gain, source.astype(bool), along_lines)
     source[weight > 0.5] = Source.UNBLENDED

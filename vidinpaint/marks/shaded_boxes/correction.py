@@ -7,31 +7,40 @@ Un-blending alone would bring the noise of compression, several times as strong;
 import cv2
 import numpy as np
 
+from vidinpaint.core.canvas import InpaintImage
 from vidinpaint.numerics.channels import channel_mean, per_channel, pixels_where
 from vidinpaint.numerics.laplace import interpolate_in_place
+from vidinpaint.numerics.morphology import dilate
 
 DIFFERENCES = 3 / 255, 7 / 255  # in the shaded picture: from which on it counts, and from which on it counts alone
 LARGEST = np.float32(20 / 255)  # a few wrong pixels must not decide for their surroundings
 TEXTURE = 0.5  # share of the fine contrast that is no difference: texture that is slightly displaced beats a blur
 GRAIN, NEAR = 1.0, 3.0  # sigmas in pixels: of what is averaged out, and of what is judged together
+SMOOTHED = 0.8, 3.0  # sigmas in pixels for the luma and the chroma of what is behind
+NOTICED, LEAST = 0.3, 100  # weight from which lines are continued under the letters, and pixels that must have it
 SUPPORT = 0.3  # share of its surroundings that must show the picture for a difference to count fully
 
 
 def corrected(
-    picture: np.ndarray, behind: np.ndarray, gain: np.ndarray, mask: np.ndarray
+    picture: np.ndarray, behind: np.ndarray, gain: np.ndarray, mask: np.ndarray, inpaint: InpaintImage
 ) -> tuple[np.ndarray, np.ndarray]:
     """The picture float32 (h, w, 3), changed under the mask only; and the weight of what is behind, float32 (h, w).
 
-    behind  float32 (h, w, 3): un-blended, see `Shade.undone`; both are interpolated under the letters
-    gain    float32 (h, w): that of the shade where it shows the picture, otherwise 0
-    mask    bool (h, w), True = was inpainted; it holds all pixels with a gain
+    behind   float32 (h, w, 3): un-blended, see `Shade.undone`
+    gain     float32 (h, w): that of the shade where it shows the picture, otherwise 0
+    mask     bool (h, w), True = was inpainted; it holds all pixels with a gain
+    inpaint  for the rest of the mask; with a smooth fill, broken lines would trace the letters
     """
     weight = _weight(picture, behind, gain)
     if not weight.any():
         return picture, weight
-    both = np.dstack([pixels_where(gain > 0, behind, picture), weight])
-    interpolate_in_place(both[None], (mask & (gain == 0))[None])
-    return picture + both[..., 3:] * (both[..., :3] - picture), both[..., 3]
+    both = np.dstack([pixels_where(gain > 0, _denoised(behind, gain > 0), picture), weight])
+    hidden = mask & (gain == 0)
+    interpolate_in_place(both[None], hidden[None])
+    whole, weight = np.ascontiguousarray(both[..., :3]), both[..., 3]
+    if np.count_nonzero(noticed := hidden & (weight > NOTICED)) >= LEAST:
+        whole = inpaint(whole, hidden & dilate(noticed, round(2 * NEAR)))
+    return picture + per_channel(weight) * (whole - picture), weight
 
 
 def _weight(picture: np.ndarray, behind: np.ndarray, gain: np.ndarray) -> np.ndarray:
@@ -42,8 +51,15 @@ def _weight(picture: np.ndarray, behind: np.ndarray, gain: np.ndarray) -> np.nda
     return np.asarray(shown * np.interp(size - TEXTURE * gain * contrast, DIFFERENCES, (0, 1)), np.float32)
 
 
-def _mean(values: np.ndarray, weights: np.ndarray, sigma: float) -> np.ndarray:
-    return np.asarray(_blurred(values * weights, sigma) / np.maximum(_blurred(weights, sigma), SUPPORT))
+def _denoised(behind: np.ndarray, shown: np.ndarray) -> np.ndarray:
+    """Its noise would trace the letters, and the chroma at the sides of the box is that of what is beside it."""
+    weights = per_channel(shown.astype(np.float32))
+    fine, coarse = (_mean(behind, weights, sigma, 1e-4) for sigma in SMOOTHED)
+    return np.asarray(np.clip(coarse + per_channel(channel_mean(fine - coarse)), 0, 1))
+
+
+def _mean(values: np.ndarray, weights: np.ndarray, sigma: float, support: float = SUPPORT) -> np.ndarray:
+    return np.asarray(_blurred(values * weights, sigma) / np.maximum(_blurred(weights, sigma), support))
 
 
 def _blurred(values: np.ndarray, sigma: float) -> np.ndarray:

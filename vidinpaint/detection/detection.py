@@ -142,3 +142,7 @@ class Detections:
     def all(self) -> list[Detection]:
         """All of them, in the order in which they appear."""
         return sorted((one for found in self.of_mask for one in found or ()), key=lambda one: (one.start, one.box))
+
+    def text_in(self, start: int, stop: int) -> list[Detection]:
+        """The lines of text that any of the frames start:stop show, in the same order."""
+        return [one for one in self.all if one.kind == "text" and one.start < stop and start < one.stop]

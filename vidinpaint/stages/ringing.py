@@ -34,8 +34,7 @@ class FindTextRims(Settings):
     phase: ClassVar[Phase] = "merge"
 
     def __call__(self, reader: Reader, detections: Detections, mask: np.ndarray, window: Window) -> list[TextRim]:
-        found = (one for one in detections.all if one.start < window.stop and window.start < one.stop)
-        lines, info = [one for one in found if one.kind == "text"], reader.info
+        lines, info = detections.text_in(window.start, window.stop), reader.info
 
         def of_frame(index: int) -> list[TextRim]:
             t, shown = index - window.read_start, draw(lines, index, index + 1, *info.shown_size[::-1])[0]

@@ -14,7 +14,7 @@ from vidinpaint.core.window import Box, Window
 from vidinpaint.detection.detection import Detection, Detections, draw
 from vidinpaint.detection.footage import sample_frames
 from vidinpaint.marks.shaded_boxes.correction import corrected
-from vidinpaint.marks.shaded_boxes.fit import Shade, fit_shade
+from vidinpaint.marks.shaded_boxes.fit import Blend, fit_shade
 from vidinpaint.numerics.morphology import bounding_box
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.stages.inpaint import LINES, QUICK_LINES
@@ -32,7 +32,7 @@ class _Shaded(NamedTuple):
     """A shade in a box of the crop, and the frames of the canvas in which it is whole."""
 
     box: Box
-    shade: Shade
+    shade: Blend
     frames: list[int]
 
 
@@ -48,8 +48,8 @@ class SeeThroughShades(Settings):
     def __call__(
         self, reader: Reader, detections: Detections, clip: Clip, crop: Box, window: Window, exposed: Canvas
     ) -> Canvas:
-        found = (one for one in detections.all if one.start < window.stop and window.start < one.stop)
-        lines = [one for one in found if one.kind == "text" and not one.path and one.mask.mean() >= FILLED]
+        found = detections.text_in(window.start, window.stop)
+        lines = [one for one in found if not one.path and one.mask.mean() >= FILLED]
         if not (self.on and lines and exposed.block == 1):
             return exposed
         owned = clip.cut(window.start, window.stop)

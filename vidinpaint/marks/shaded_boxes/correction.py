@@ -26,7 +26,7 @@ def corrected(
 ) -> tuple[np.ndarray, np.ndarray]:
     """The picture float32 (h, w, 3), changed under the mask only; and the weight of what is behind, float32 (h, w).
 
-    behind   float32 (h, w, 3): un-blended, see `Shade.undone`
+    behind   float32 (h, w, 3): un-blended, see `Blend.undone`
     gain     float32 (h, w): that of the shade where it shows the picture, otherwise 0
     mask     bool (h, w), True = was inpainted; it holds all pixels with a gain
     inpaint  for the rest of the mask; with a smooth fill, broken lines would trace the letters

@@ -9,11 +9,11 @@ from typing import NamedTuple
 
 import numpy as np
 
+from vidinpaint.marks.unblending import NOISE
 from vidinpaint.numerics.channels import channel_max, channel_mean
 from vidinpaint.numerics.morphology import dilate, erode
 
 GAINS = 0.15, 0.8  # a denser box shows mostly noise, a fainter one is not told from its letters
-NOISE = 3 / 255  # that compression adds
 BRIGHTER = 0.08  # than white behind the shade: that is a letter
 RIM = 2  # pixels around letters and edges that compression spoils
 EVEN = 0.2  # of the shade's depth, in logarithms, by which a pixel under it may differ
@@ -23,7 +23,7 @@ SCALES, SAMPLES = (8, 8, 4, 4, 2, 2, 1, 1), 8000  # of the residuals that count 
 BLACK = 0.001  # weight of the guess that a shade adds no light; it decides before a plain picture
 
 
-class Shade(NamedTuple):
+class Blend(NamedTuple):
     """A box that shows gain * picture + light, in RGB from 0 to 1.
 
     shown  bool (h, w): the pixels in which it does, and nothing else lies over the picture
@@ -39,7 +39,7 @@ class Shade(NamedTuple):
         return np.clip((frame - self.light) / self.gain, 0, 1), self.shown & ~letters
 
 
-def fit_shade(observed: np.ndarray, inpainted: np.ndarray, mask: np.ndarray) -> Shade | None:
+def fit_shade(observed: np.ndarray, inpainted: np.ndarray, mask: np.ndarray) -> Blend | None:
     """None if the box is opaque, coloured, bright or uneven, or if there is none.
 
     observed, inpainted  float32 (n, h, w, 3) RGB in [0, 1]: some frames with the box, and the same without it
@@ -57,7 +57,7 @@ def fit_shade(observed: np.ndarray, inpainted: np.ndarray, mask: np.ndarray) -> 
         return None
     is_picture = (np.abs(residual).mean((0, 3)) < 2 * NOISE) | (seen.std(0) > NOISE)  # an emblem is neither
     shown = _without(free, ~(is_picture & _is_even(seen, gain * guessed + light, gain)))
-    return Shade(gain, light, shown) if np.count_nonzero(shown) > least else None
+    return Blend(gain, light, shown) if np.count_nonzero(shown) > least else None
 
 
 def _without(free: np.ndarray, other: np.ndarray) -> np.ndarray:

@@ -30,3 +30,9 @@ def test_a_busy_picture_behind_a_cut_does_not_continue_a_faint_thing(seed: int) 
     clutter = np.random.default_rng(seed).integers(0, 256, (HEIGHT, WIDTH, 1), np.uint8)
     busy = blend(np.broadcast_to(clutter, faint.shape), LINE, lambda _: 0.1)
     assert time_of(np.concatenate([faint, busy]))[1] == 10
+
+
+@pytest.mark.parametrize(("pause", "stop"), [(range(12, 17), 12), (range(12, 14), 20)], ids=["a pause", "a flash"])
+def test_a_line_ends_at_a_pause_although_the_same_words_follow(pause: range, stop: int) -> None:
+    frames = blend(background(20, 1), LINE, lambda frame: frame >= 4 and frame not in pause)
+    assert time_of(frames) == (4, stop)

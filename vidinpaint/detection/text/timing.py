@@ -58,6 +58,7 @@ def _reach(visibility: np.ndarray) -> int:
     """How many frames after the first one still show the line, of frames that lead away from it."""
     if len(visibility) == 1:
         return 0
+    visibility = _before_it_returns(visibility)
     outer = visibility[1:][-OUTER:]
     base, noise = float(np.median(outer)), float(outer.std())
     if base > HALF:  # there is no frame without it, the clip begins or ends
@@ -70,6 +71,13 @@ def _reach(visibility: np.ndarray) -> int:
         count += 1
     fades = 0 < count < len(visibility) - 1 and visibility[count] < HALF
     return count + fades
+
+
+def _before_it_returns(visibility: np.ndarray) -> np.ndarray:
+    """The same words may come again after a pause, as in a song; a flash behind them is shorter than that."""
+    returns = np.flatnonzero((visibility[:-1] < HALF) & (visibility[1:] >= HALF)) + 1
+    after_pause = (frame for frame in returns if frame > OUTER and visibility[frame - OUTER : frame].max() < HALF)
+    return visibility[: next(after_pause, None)]
 
 
 def visible(look: Look) -> np.ndarray:

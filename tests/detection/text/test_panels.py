@@ -50,7 +50,7 @@ def masks_of(frames: np.ndarray, *layers: tuple, shots: tuple = ()) -> np.ndarra
     for caption in captions:
         others = [other.box for other in captions if other is not caption]
         found += filter(None, [on_panel(caption, others, frames[caption.line.middle])])
-    panels = dict(own_panels(footage(frames, shots), found, captions)).values()
+    panels = own_panels(footage(frames, shots), found, captions).values()
     return draw([part for panel in panels for part in (panel.at_rest, *panel.on_its_way)], 0, *frames.shape[:3])
 
 

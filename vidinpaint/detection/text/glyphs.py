@@ -45,6 +45,7 @@ class Glyphs:
     background  bool (h, w): what is around and between them, without other lines
     statistics  of each pixel
     recognised  whether the network has taken the strokes for text
+    shade       the shaded box that the mask holds, in pixels of the frame; None without one
     """
 
     mask: np.ndarray
@@ -52,6 +53,7 @@ class Glyphs:
     background: np.ndarray
     statistics: LineStatistics
     recognised: bool
+    shade: Box | None
 
     @property
     def is_smear(self) -> bool:
@@ -95,7 +97,8 @@ def glyphs_of(
     text |= _overlooked(text, as_mark, _covered(shape, look.box, [core(own)], 0))
     shaded = np.zeros(shape, bool) if shade is None else _covered(shape, look.box, [shade.box], 0)
     recognised = bool(text[strokes].mean() >= MOST)
-    if shade is not None and _is_box(shade, shaded & usable, strokes, own_opinion, as_mark):
+    box = shade.box if shade and _is_box(shade, shaded & usable, strokes, own_opinion, as_mark) else None
+    if box:
         text = strokes | shaded
     elif not recognised:
         text = surrounded(strokes, statistics, usable, height) | (inside & usable & statistics.appeared)
@@ -103,7 +106,7 @@ def glyphs_of(
     mask = dilate(text, growth, "disc")
     mask |= strokes & without_pinholes(mask, (PINHOLE * height) ** 2)
     mask = closed(mask, SLIT)
-    return Glyphs(mask, strokes, usable & ~mask, statistics, recognised)
+    return Glyphs(mask, strokes, usable & ~mask, statistics, recognised, box)
 
 
 def _likely(probability: np.ndarray) -> np.ndarray:
@@ -118,6 +121,8 @@ def _overlooked(text: np.ndarray, as_mark: np.ndarray, inner: np.ndarray) -> np.
 
 def _is_box(shade: Shade, part: np.ndarray, strokes: np.ndarray, own: np.ndarray, as_mark: np.ndarray) -> bool:
     """Whether the probabilities of both networks agree with a shaded box, in its part that they have seen."""
+    if shade.evident:  # they overlook faint boxes, most of all behind letters with an outline
+        return True
     between = part & ~strokes & (own > 0)
     ground = between & ~dilate(strokes, OUTLINE)
     if not ground.any():

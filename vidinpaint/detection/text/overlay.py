@@ -35,6 +35,7 @@ PART = 0.75  # quantile of the deviations: motion behind a quarter of a line is 
 REMAINS = 3.0  # times that the strokes change more than the background, from which only they appear or go
 BRIEF = 0.2  # seconds, shorter than any text that can be read
 CENTRED = 0.12  # of the width, by which the middle of a subtitle lies beside that of the frame at most
+ASIDE = 0.35  # heights of a line, by which the detector's middle of it is wrong
 FADING = 2  # frames by which the times of two lines of one subtitle are found to differ at most, while they fade
 TOGETHER = 3.0  # heights, up to which the middles of two lines of one subtitle are apart
 LOWER = 0.68  # of the height: the middle of a subtitle is further down
@@ -139,6 +140,11 @@ def seconds(footage: Footage, start: int, stop: int) -> float:
 def is_placed(box: Box, footage: Footage) -> bool:
     """Whether a line is where subtitles are: near the middle, low in the frame."""
     return is_centred(box, footage) and (box.y + box.height / 2) / footage.height > LOWER
+
+
+def is_plain_subtitle(line: Box, footage: Footage) -> bool:
+    """Whether a line is low and exactly in the middle; an emoji at its end would have pushed it aside."""
+    return is_placed(line, footage) and abs(line.x + (line.width - footage.width) / 2) < ASIDE * line.height
 
 
 def motion(look: Look, level: np.ndarray, strokes: np.ndarray, shown: tuple[int, int], visibility: np.ndarray) -> float:

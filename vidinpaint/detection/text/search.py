@@ -33,6 +33,7 @@ from vidinpaint.detection.text.overlay import (
     PlaceOf,
     in_time,
     is_overlay,
+    is_plain_subtitle,
     is_with,
     place_in,
     rests,
@@ -52,6 +53,7 @@ from vidinpaint.detection.text.tickers.find import with_tickers
 from vidinpaint.detection.text.timing import timed
 from vidinpaint.detection.text.titles.find import moving_titles
 from vidinpaint.detection.text.titles.ways import SURE, WIDE
+from vidinpaint.detection.text.usual_boxes import with_usual_boxes
 from vidinpaint.detection.text.whole_lines import whole_line
 from vidinpaint.numerics.threads import few_at_once, made_ahead
 
@@ -140,7 +142,8 @@ def _resting_lines(
         if place.page or rests(look, glyphs, (start, stop), visibility):
             settled.append(line)
         if not place.page:
-            styles[line] = look.track.box, LetterEdges.of(glyphs.statistics.level, glyphs.mask)
+            shade = glyphs.shade if is_plain_subtitle(look.track.box, footage) else None
+            styles[line] = look.track.box, LetterEdges.of(glyphs.statistics.level, glyphs.mask), shade
         sure = place.subtitle or not _is_doubtful(look.track, seconds(footage, start, stop))
         sure = sure and not _is_figure(line, look.track)
         if scene or (sure and is_overlay(look, glyphs, (start, stop), visibility, activity.values, footage, place)):
@@ -150,6 +153,7 @@ def _resting_lines(
     found = _with_related(found, unsure)
     near = _near(found)
     captions = [Caption(in_time(line, near(line)), *styles[line]) for line in found if line in styles]
+    captions = with_usual_boxes(captions, footage)
     if read:
         lines = read_lines(footage.for_step(0), [caption.line for caption in captions])
         captions = [replace(caption, line=line) for caption, line in zip(captions, lines)]

@@ -5,7 +5,7 @@ such steps too, but not between the words. A box may hold several lines, or span
 """
 
 import math
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 import numpy as np
@@ -25,11 +25,16 @@ WEAK = 0.25  # mean evidence along any side, below which it is not seen
 OWN = 0.2  # mean evidence along a long side that frames without the line do not show, from which the box is its own
 CLEAR = 0.85, 0.6
 """Mean evidence along a long side and both short ones, from which a box is its own if there are no such frames."""
+ENDS = 0.5  # mean evidence along both short sides of an evident box
+PADDING, UNEVEN = 0.15, 0.6
+"""Heights of the text: its least margin in an evident box, and the most by which its two margins differ. Of 104 lines
+without a box, two seemed to have one, with margins up to 0.05; 48 real ones left 0.18 or more."""
 SAME = 0.05  # by which rows that show the same step differ in their evidence; the side is in their middle
 HALF = 0.5  # of the mean evidence along a side: columns with less are more likely to be beside the box
 ASIDE = 3.0  # heights of a line, from which text is not farther from the edge of the frame if only that end is there
 REACH = 0.75  # heights of a line's box, from which a side is not farther from the text
 OVERLAP = 0.1  # heights of a line's box beyond the middle between two lines: boxes of single lines may overlap
+CORNER = 0.35  # heights of the text, by which they may overlap more
 MARGIN = 0.1  # of the height of a line's box, in which there may be a side of the shaded one
 GROUND = 0.4  # of the contrast of columns with letters, below which a column has none
 
@@ -40,10 +45,12 @@ class Shade:
 
     box      in pixels of the frame: the part of it that belongs to the line
     certain  whether the frames prove that it comes and goes with the line
+    evident  whether they show both of its ends so, with the text midway between them: nothing else looks like that
     """
 
     box: Box
     certain: bool
+    evident: bool
 
 
 class _Room(NamedTuple):
@@ -76,14 +83,12 @@ def shade_of(
     room, ground = _room(look, text, others), _ground(present[:, text.slices[0]], text)
     down, across = steps(present, absent), steps(present.swapaxes(1, 2), absent.swapaxes(1, 2))
     fits = [_fitted(down.times(sign), across.times(sign), text, room, ground) for sign in (-1, 1)]  # dark, and bright
-    evidence, certain, box = max(fits, key=lambda fit: fit[0])
-    if evidence < LONG:
-        return None
-    return Shade(Box(box.x + look.box.x, box.y + look.box.y, box.width, box.height), certain)
+    evidence, shade = max(fits, key=lambda fit: fit[0])
+    return None if evidence < LONG else replace(shade, box=shade.box.moved(look.box.x, look.box.y))
 
 
-def _fitted(down: Steps, across: Steps, text: Box, room: _Room, ground: np.ndarray) -> tuple[float, bool, Box]:
-    """The evidence for a box around the text, whether it is the line's own, and where it is.
+def _fitted(down: Steps, across: Steps, text: Box, room: _Room, ground: np.ndarray) -> tuple[float, Shade]:
+    """The evidence for a box around the text, and that box, in pixels of what is seen.
 
     ground  bool (w,): the columns without letters
     """
@@ -107,8 +112,32 @@ def _fitted(down: Steps, across: Steps, text: Box, room: _Room, ground: np.ndarr
     above = max(upper[0], UNKNOWN if room.above == 0 else 0.0)
     below = max(lower[0], UNKNOWN if room.below == len(down.seen) - 1 else 0.0)
     enough = evidence + above + below + before + behind >= 5 * EACH
-    box = Box(left, top, right - left, bottom - top)
-    return evidence if enough and not _is_streak(box, text, len(ground)) else 0.0, certain, box
+    box = _with_corners(Box(left, top, right - left, bottom - top), down.both, room, math.ceil(CORNER * text.height))
+    own_ends = min(across.own[left, top:bottom].mean(), -across.own[right, top:bottom].mean())
+    evident = certain and bool(min(before, behind) > ENDS and own_ends > OWN) and _is_around(box, text)
+    return evidence if enough and not _is_streak(box, text, len(ground)) else 0.0, Shade(box, certain, evident)
+
+
+def _is_around(box: Box, text: Box) -> bool:
+    """Whether a box has the same margin before the text and behind it, and more than an outline would leave."""
+    before, behind = text.x - box.x, box.x + box.width - text.x - text.width
+    return before + behind > 2 * PADDING * text.height and abs(before - behind) < UNEVEN * text.height
+
+
+def _with_corners(box: Box, down: np.ndarray, room: _Room, size: int) -> Box:
+    """Towards another line, a box goes as far as its corners show: a shorter line leaves them uncovered.
+
+    down  (h + 1, w): the evidence for an upper side; size: pixels of a corner
+    """
+    sides, top, bottom = down[:, box.slices[1]], box.y, box.y + box.height
+    profile = (sides[:, :size].mean(1) + sides[:, -size:].mean(1)) / 2
+
+    def beyond(outwards: np.ndarray) -> int:
+        return _side(outwards, size) if outwards.max() > HALF * LONG else 0
+
+    top -= beyond(profile[top::-1][: size + 1]) if room.above < room.top else 0
+    bottom += beyond(-profile[bottom:][: size + 1]) if room.below > room.bottom else 0
+    return Box(box.x, top, box.width, bottom - top)
 
 
 def _is_streak(box: Box, text: Box, width: int) -> bool:

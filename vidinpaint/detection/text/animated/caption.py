@@ -14,8 +14,10 @@ class Caption:
     line   its mask, and its time
     box    as the detector draws it
     edges  those of its letters
+    shade  of a subtitle: the shaded box behind it, which its mask holds. Default: None, none is known
     """
 
     line: Detection
     box: Box
     edges: LetterEdges
+    shade: Box | None = None

@@ -29,7 +29,7 @@ def in_every_frame(
     """
     highlights = Highlights()
     captions, highlighted, on_panels = _in_colour(footage.for_step(0.25), captions, highlights)
-    panels = dict(own_panels(footage.for_step(0.05), on_panels, captions))
+    panels = own_panels(footage.for_step(0.05), on_panels, captions)
     highlighted = [caption for caption in highlighted if caption not in panels]
     captions = [replace(one, line=panels[one].at_rest) if one in panels else one for one in captions]
     captions = with_paragraphs(footage, captions, list(panels))

@@ -17,6 +17,7 @@ from vidinpaint.detection.text.animated.runs import Run, in_runs, joined
 from vidinpaint.detection.text.animated.single_frames import SingleFrames
 from vidinpaint.detection.text.captions import TURN, around, same_middle
 from vidinpaint.detection.text.gathering import wanted_frames
+from vidinpaint.detection.text.planes import core
 from vidinpaint.detection.text.probability_map import Found
 from vidinpaint.numerics.morphology import dilate
 
@@ -97,7 +98,8 @@ class _Watch:
             return []
         lines = search.lines(grey, seen, self._caption.box)
         alike = [line for line in lines if SMALLER < line.box.height / height < LARGER]
-        return [line for line in alike if crowded[line.box.within(seen).slices].any()]
+        bare = [line for line in alike if not covered[core(line.box).slices].all()]  # or it is the caption, in its box
+        return [line for line in bare if crowded[line.box.within(seen).slices].any()]
 
     def _edges(self, grey: np.ndarray, covered: np.ndarray) -> np.ndarray:
         return self._caption.edges.found(grey[self._seen.slices], covered[self._seen.slices])

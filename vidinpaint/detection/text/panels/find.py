@@ -30,6 +30,7 @@ SNUG = 1.0  # heights of a line, up to which a panel that is made for it is long
 RESTS = 0.7  # of its length, in which a panel is seen in another frame of its line
 SOFT = 3  # pixels around a panel that it tints
 COLOURED = 30  # of 255, by which red, green and blue differ in a panel that tints them much
+USUAL = 0.5  # share of the subtitles on boxes that have what their style has
 AHEAD = 1.0  # heights of a panel by which it may reach beyond the columns in which it is seen while it moves
 
 Columns = dict[int, list[int]]
@@ -64,12 +65,33 @@ def on_panel(caption: Caption, others: list[Box], picture: np.ndarray) -> OnPane
     colour, whole = colour_behind(caption.box, picture), with_trimmings(panel, picture).mask(*picture.shape[:2])
     if is_black(colour) and whole.all(1).any():  # black from side to side: probably a letterbox bar, which stays
         return None
-    covered = _covered(caption.line, whole, bool(np.ptp(colour) > COLOURED))
+    is_coloured = bool(np.ptp(colour) > COLOURED)
+    is_plain = not is_coloured and np.array_equal(whole, panel.mask(*picture.shape[:2]))
+    covered = caption.line if caption.shade and is_plain else _covered(caption.line, whole, is_coloured)
     return OnPanel(caption, panel, covered, Presence(panel, colour, picture))
 
 
-def own_panels(footage: Footage, found: list[OnPanel], captions: list[Caption]) -> Iterator[tuple[Caption, PanelMasks]]:
-    """The captions whose panel is their own. captions: all, also those without one."""
+def own_panels(footage: Footage, found: list[OnPanel], captions: list[Caption]) -> dict[Caption, PanelMasks]:
+    """Of the captions whose panel is their own. captions: all, also those without one.
+
+    The boxes of subtitles are alike: if few of them seem to have trimmings or to move, these are things of the scene.
+    """
+    panels = dict(_followed(footage, found, captions))
+    boxed = [caption for caption in captions if caption.shade]
+    larger = [one for one in boxed if one in panels and panels[one].at_rest.mask.sum() > one.line.mask.sum()]
+    moving = [one for one in boxed if one in panels and any(map(_lasts, panels[one].on_its_way))]
+    for one in panels.keys() & boxed:
+        at_rest = panels[one].at_rest if len(larger) >= USUAL * len(boxed) else one.line
+        panels[one] = PanelMasks(at_rest, panels[one].on_its_way if len(moving) >= USUAL * len(boxed) else [])
+    return panels
+
+
+def _lasts(end: Detection) -> bool:
+    """Whether a panel was seen on its way; one frame is added even if it was not."""
+    return end.stop - end.start > 1
+
+
+def _followed(footage: Footage, found: list[OnPanel], captions: list[Caption]) -> Iterator[tuple[Caption, PanelMasks]]:
     reach, during = footage.frames_in(LONGEST), by_time(captions, lambda caption: caption.line.frames())
     ways = [_ways(one.caption, reach, len(footage), during) for one in found]
     wanted = [sorted({*chain(*own), *_inside(one.covered), *map(_last_before, own)}) for one, own in zip(found, ways)]

@@ -14,7 +14,7 @@ from vidinpaint.detection.detection import Detection, draw, trimmed
 from vidinpaint.detection.footage import Footage
 from vidinpaint.detection.text.animated.caption import Caption
 from vidinpaint.detection.text.gathering import gather
-from vidinpaint.detection.text.overlay import is_placed
+from vidinpaint.detection.text.overlay import is_plain_subtitle
 from vidinpaint.numerics.channels import channel_max
 from vidinpaint.numerics.morphology import closed, dilate, parts_at, without_pinholes
 
@@ -27,7 +27,6 @@ GAP = 0.4  # heights of a line between its mask and an ornament, and between two
 SCENE = 0.15  # of the border of that reach: if more of it comes and goes with the line, the whole picture does
 LEAST = 0.02  # squares of that height, of what is not masked yet
 SHARP = 0.5  # of its outline; plain parts of a scene that are the same by chance have none
-ASIDE = 0.35  # heights of a line, by which the detector's middle of it is wrong
 SOFT = 3  # pixels around an ornament that it tints
 
 
@@ -61,12 +60,7 @@ def _may_have_some(caption: Caption, time: Range, away: int, footage: Footage) -
     is_shot = footage.has_cut(before, line.start + 1) and footage.has_cut(line.stop - 1, after)
     tells = before >= 0 and after <= len(footage) and not is_shot
     is_long = line.stop - line.start >= max(footage.frames_in(SHORTEST), 2 * len(WHILE))
-    return tells and is_long and not _is_plain_subtitle(caption.box, footage)
-
-
-def _is_plain_subtitle(line: Box, footage: Footage) -> bool:
-    """Whether it is low and exactly in the middle; an emoji at its end would have pushed it aside."""
-    return is_placed(line, footage) and abs(line.x + (line.width - footage.width) / 2) < ASIDE * line.height
+    return tells and is_long and not is_plain_subtitle(caption.box, footage)
 
 
 def _while_shown(line: Detection) -> list[int]:

@@ -27,7 +27,7 @@ def with_paragraphs(footage: Footage, captions: list[Caption], on_panels: list[C
     for caption in captions:
         middle = caption.line.middle
         near = [one for one in during(middle, middle + 1) if one.box != caption.box and is_near(one.box, caption.box)]
-        if near:
+        if near and not caption.shade:
             picture = footage.rgb(middle, middle + 1)[0]
             colour = colour_behind(caption.box, picture)
             if any(np.abs(colour_behind(one.box, picture) - colour).max() < SAME for one in near):

@@ -120,8 +120,8 @@ def _overlooked(text: np.ndarray, as_mark: np.ndarray, inner: np.ndarray) -> np.
 
 
 def _is_box(shade: Shade, part: np.ndarray, strokes: np.ndarray, own: np.ndarray, as_mark: np.ndarray) -> bool:
-    """Whether the probabilities of both networks agree with a shaded box, in its part that they have seen."""
-    if shade.evident:  # they overlook faint boxes, most of all behind letters with an outline
+    """Whether a shaded box is evident, or the probabilities of both networks agree with it where they saw it."""
+    if shade.evident:  # the networks overlook faint boxes, most of all behind letters with an outline
         return True
     between = part & ~strokes & (own > 0)
     ground = between & ~dilate(strokes, OUTLINE)

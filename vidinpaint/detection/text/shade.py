@@ -45,7 +45,7 @@ class Shade:
 
     box      in pixels of the frame: the part of it that belongs to the line
     certain  whether the frames prove that it comes and goes with the line
-    evident  whether they show both of its ends so, with the text midway between them: nothing else looks like that
+    evident  whether both of its ends come and go, too, with the text midway between them
     """
 
     box: Box

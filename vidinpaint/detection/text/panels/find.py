@@ -92,6 +92,7 @@ def _lasts(end: Detection) -> bool:
 
 
 def _followed(footage: Footage, found: list[OnPanel], captions: list[Caption]) -> Iterator[tuple[Caption, PanelMasks]]:
+    """As `own_panels`, each judged by itself."""
     reach, during = footage.frames_in(LONGEST), by_time(captions, lambda caption: caption.line.frames())
     ways = [_ways(one.caption, reach, len(footage), during) for one in found]
     wanted = [sorted({*chain(*own), *_inside(one.covered), *map(_last_before, own)}) for one, own in zip(found, ways)]

@@ -29,7 +29,7 @@ LETTERS, FADED = 0.95, 0.04  # quantile of a box that is the brightness of its l
 
 
 class _Shaded(NamedTuple):
-    """A shade in a box of the crop, and the frames of the canvas in which it is whole."""
+    """A shade with its `MARGIN` in a box of the crop, and the frames of the canvas in which it is whole."""
 
     box: Box
     shade: Blend
@@ -53,19 +53,25 @@ class SeeThroughShades(Settings):
         if not (self.on and lines and exposed.block == 1):
             return exposed
         owned = clip.cut(window.start, window.stop)
-        boxes = list(filter(None, in_threads(lambda line: _shaded(line, reader.info, owned, crop, exposed), lines)))
+        fits = in_threads(lambda line: _shaded(line, found, reader.info, owned, crop, exposed), lines)
+        boxes = list(filter(None, fits))
         frames = sorted({t for one in boxes for t in one.frames})
         in_threads(lambda t: _correct(t, [one for one in boxes if t in one.frames], owned, crop, exposed), frames)
         return exposed
 
 
-def _shaded(line: Detection, info: VideoInfo, owned: Clip, crop: Box, canvas: Canvas) -> _Shaded | None:
+def _shaded(
+    line: Detection, found: list[Detection], info: VideoInfo, owned: Clip, crop: Box, canvas: Canvas
+) -> _Shaded | None:
     times = np.arange(max(line.start, owned.first), min(line.stop, owned.first + len(owned))) - owned.first
-    drawn = draw([line], line.start, line.start + 1, *info.shown_size[::-1])[0]
-    mask = info.turn.inverse()(drawn)[crop.slices]
+    mask, others = (
+        info.turn.inverse()(draw(some, line.middle, line.middle + 1, *info.shown_size[::-1])[0])[crop.slices]
+        for some in ([line], [one for one in found if one is not line])
+    )
     if not (box := bounding_box(mask)):
         return None
-    mask = mask[box.slices]
+    box = box.expanded(MARGIN, MARGIN, crop.width, crop.height)
+    mask, others = mask[box.slices], others[box.slices]
     times = times[canvas.source[times, *box.slices][:, mask].all(1)]  # `redo` may have replaced the masks
     if not len(times):
         return None
@@ -76,12 +82,12 @@ def _shaded(line: Detection, info: VideoInfo, owned: Clip, crop: Box, canvas: Ca
     letters = np.array([np.quantile(observed(t)[mask, 1], LETTERS) for t in times.tolist()])
     whole = times[np.abs(letters - np.quantile(letters, 0.5, method="higher")) < FADED]
     some = whole[sample_frames(0, len(whole), FRAMES)]
-    shade = fit_shade(np.stack([observed(t) for t in some.tolist()]), canvas.pixels[some, *box.slices], mask)
+    shade = fit_shade(np.stack([observed(t) for t in some.tolist()]), canvas.pixels[some, *box.slices], mask, others)
     return shade and _Shaded(box, shade, whole.tolist())
 
 
 def _correct(t: int, boxes: list[_Shaded], owned: Clip, crop: Box, canvas: Canvas) -> None:
-    around = reduce(Box.union, (one.box for one in boxes)).expanded(MARGIN, MARGIN, crop.width, crop.height)
+    around = reduce(Box.union, (one.box for one in boxes))
     observed = rgb_from_planes(owned.frame(t), around.moved(crop.x, crop.y))[0]
     behind, gain = np.zeros_like(observed), np.zeros(observed.shape[:2], np.float32)
     for box, shade, _ in boxes:

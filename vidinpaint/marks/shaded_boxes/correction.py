@@ -8,6 +8,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.core.canvas import InpaintImage
+from vidinpaint.marks.unblending import NOISE
 from vidinpaint.numerics.channels import channel_mean, per_channel, pixels_where
 from vidinpaint.numerics.laplace import interpolate_in_place
 from vidinpaint.numerics.morphology import dilate
@@ -40,7 +41,15 @@ def corrected(
     whole, weight = np.ascontiguousarray(both[..., :3]), both[..., 3]
     if np.count_nonzero(noticed := hidden & (weight > NOTICED)) >= LEAST:
         whole = inpaint(whole, hidden & dilate(noticed, round(2 * NEAR)))
-    return picture + per_channel(weight) * (whole - picture), weight
+    change = _without_tints(whole - picture, NOISE / float(gain.max()))
+    return np.clip(picture + per_channel(weight) * change, 0, 1), weight
+
+
+def _without_tints(change: np.ndarray, noise: float) -> np.ndarray:
+    """A change float32 (h, w, 3), with its chroma only as far as that exceeds the noise, which would leave spots."""
+    luma = per_channel(channel_mean(change))
+    power = _blurred(channel_mean((change - luma) ** 2), NEAR)
+    return np.asarray(luma + (change - luma) * per_channel(1 - noise**2 / np.maximum(power, noise**2)))
 
 
 def _weight(picture: np.ndarray, behind: np.ndarray, gain: np.ndarray) -> np.ndarray:

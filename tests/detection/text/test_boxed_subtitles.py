@@ -72,15 +72,34 @@ def test_a_dark_thing_that_passes_just_before_a_subtitle_is_not_its_box_on_its_w
     assert_masked_exactly(frames, boxes)
 
 
+def last_mask(*subtitles: dict[Box, Box | None]) -> np.ndarray:
+    """bool (H, W): the mask of the last of some subtitles; each has its lines, with the boxes that were found."""
+    captions, frames = [], background(10 * len(subtitles), 0)
+    edges = LetterEdges.of(frames[0, ..., 0] / 1, np.ones((HEIGHT, WIDTH), bool))
+    for start, lines in zip(range(0, len(frames), 10), subtitles):
+        for box, shade in lines.items():
+            own = shade or box
+            line = Detection("text", start, start + 10, own, np.ones((own.height, own.width), bool), 0.9)
+            captions.append(Caption(line, box, edges, shade))
+    lines = [caption.line for caption in with_usual_boxes(captions, footage(frames))]
+    return draw(lines, len(frames) - 1, len(frames), HEIGHT, WIDTH)[0]
+
+
 def completed(*shades: Box | None, last: Box = LINE) -> np.ndarray:
-    """bool (H, W): the mask of the last of some subtitles, in which these boxes were found."""
-    captions, frames = [], background(len(shades), 0)
-    for frame, (shade, box) in enumerate(zip(shades, [*[LINE] * (len(shades) - 1), last])):
-        masked = shade or box
-        line = Detection("text", frame, frame + 1, masked, np.ones((masked.height, masked.width), bool), 0.9)
-        edges = LetterEdges.of(frames[0, ..., 0] / 1, np.ones((HEIGHT, WIDTH), bool))
-        captions.append(Caption(line, box, edges, shade))
-    return with_usual_boxes(captions, footage(frames))[-1].line.drawn(Box(0, 0, WIDTH, HEIGHT))
+    return last_mask(*({LINE: shade} for shade in shades[:-1]), {last: shades[-1]})
+
+
+@pytest.mark.parametrize("upper", [Box(95, 114, 130, 24), Box(135, 114, 50, 24)], ids=["one box", "a box each"])
+def test_a_short_line_gets_a_box_as_other_short_ones_have_it(upper: Box) -> None:
+    short = Box(140, 118, 40, 20)
+    mask = last_mask(*[{short: upper, LINE: SHADE}] * 3, {short: None, LINE: SHADE})
+    assert mask[upper.slices].all()
+    assert mask[:130].sum() < 1.3 * upper.width * (130 - upper.y)
+
+
+def test_a_single_line_does_not_get_the_top_of_second_lines() -> None:
+    two = {LINE.moved(0, -22): Box(95, 112, 130, 28), LINE: Box(95, 140, 130, 24)}
+    assert last_mask({LINE: SHADE}, *[two] * 5, {LINE: None})[SHADE.slices].all()
 
 
 @pytest.mark.parametrize("found", [None, replace(SHADE, y=139, height=22)], ids=["none", "too low"])

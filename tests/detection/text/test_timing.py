@@ -24,6 +24,11 @@ def test_a_line_goes_on_behind_a_cut() -> None:
     assert time_of(blend(ground, LINE, lambda frame: 4 <= frame < 15)) == (4, 15)
 
 
+def test_a_line_that_comes_just_after_the_beginning_is_not_there_before() -> None:
+    frames = blend(background(20, 1), LINE, lambda frame: 1 <= frame < 15)
+    assert time_of(frames) == (1, 15)
+
+
 @pytest.mark.parametrize("seed", range(3))
 def test_a_busy_picture_behind_a_cut_does_not_continue_a_faint_thing(seed: int) -> None:
     faint = blend(np.full((10, HEIGHT, WIDTH, 3), 128, np.uint8), LINE, lambda _: 0.05)

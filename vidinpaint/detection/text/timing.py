@@ -61,8 +61,8 @@ def _reach(visibility: np.ndarray) -> int:
     visibility = _before_it_returns(visibility)
     outer = visibility[1:][-OUTER:]
     base, noise = float(np.median(outer)), float(outer.std())
-    if base > HALF:  # there is no frame without it, the clip begins or ends
-        return len(visibility) - 1
+    if base > HALF:  # the clip or the shot ends with it, or just after it
+        return int(np.flatnonzero(visibility > VISIBLE)[-1])
     least = base + max(VISIBLE, min(NOISE * noise, 0.25))
     count = 0
     for before, value in pairwise(visibility):

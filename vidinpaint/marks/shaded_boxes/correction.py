@@ -18,6 +18,8 @@ LARGEST = np.float32(20 / 255)  # a few wrong pixels must not decide for their s
 TEXTURE = 0.5  # share of the fine contrast that is no difference: texture that is slightly displaced beats a blur
 GRAIN, NEAR = 1.0, 3.0  # sigmas in pixels: of what is averaged out, and of what is judged together
 SMOOTHED = 0.8, 3.0  # sigmas in pixels for the luma and the chroma of what is behind
+BROAD = 12.0  # sigma in pixels over which the noise of chroma averages out
+MOTTLED = 2.5 / 255  # contrast of details that compression leaves around letters before a plain picture
 NOTICED, LEAST = 0.3, 100  # weight from which lines are continued under the letters, and pixels that must have it
 SUPPORT = 0.3  # share of its surroundings that must show the picture for a difference to count fully
 
@@ -41,15 +43,20 @@ def corrected(
     whole, weight = np.ascontiguousarray(both[..., :3]), both[..., 3]
     if np.count_nonzero(noticed := hidden & (weight > NOTICED)) >= LEAST:
         whole = inpaint(whole, hidden & dilate(noticed, round(2 * NEAR)))
-    change = _without_tints(whole - picture, NOISE / float(gain.max()))
+    change = _without_spots(whole - picture, mask, NOISE / float(gain.max()))
     return np.clip(picture + per_channel(weight) * change, 0, 1), weight
 
 
-def _without_tints(change: np.ndarray, noise: float) -> np.ndarray:
-    """A change float32 (h, w, 3), with its chroma only as far as that exceeds the noise, which would leave spots."""
-    luma = per_channel(channel_mean(change))
-    power = _blurred(channel_mean((change - luma) ** 2), NEAR)
-    return np.asarray(luma + (change - luma) * per_channel(1 - noise**2 / np.maximum(power, noise**2)))
+def _without_spots(change: np.ndarray, mask: np.ndarray, noise: float) -> np.ndarray:
+    """A change float32 (h, w, 3) under a mask bool (h, w), with the details of its chroma only above the noise."""
+    chroma = change - per_channel(channel_mean(change))
+    details = chroma - _mean(chroma, per_channel(mask.astype(np.float32)), BROAD, 1e-4)
+    return np.asarray(change - details * per_channel(_share_of_noise(_blurred(channel_mean(details**2), NEAR), noise)))
+
+
+def _share_of_noise(power: np.ndarray, noise: float) -> np.ndarray:
+    """0 to 1, of values with this local mean square (Lee 1980, Digital Image Enhancement and Noise Filtering)."""
+    return np.asarray(noise**2 / np.maximum(power, noise**2))
 
 
 def _weight(picture: np.ndarray, behind: np.ndarray, gain: np.ndarray) -> np.ndarray:
@@ -64,7 +71,9 @@ def _denoised(behind: np.ndarray, shown: np.ndarray) -> np.ndarray:
     """Its noise would trace the letters, and the chroma at the sides of the box is that of what is beside it."""
     weights = per_channel(shown.astype(np.float32))
     fine, coarse = (_mean(behind, weights, sigma, 1e-4) for sigma in SMOOTHED)
-    return np.asarray(np.clip(coarse + per_channel(channel_mean(fine - coarse)), 0, 1))
+    details = channel_mean(fine - coarse)
+    details *= 1 - _share_of_noise(_mean(details**2, weights[..., 0], NEAR, 1e-4), MOTTLED)
+    return np.asarray(np.clip(coarse + per_channel(details), 0, 1))
 
 
 def _mean(values: np.ndarray, weights: np.ndarray, sigma: float, support: float = SUPPORT) -> np.ndarray:

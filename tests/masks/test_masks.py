@@ -11,6 +11,7 @@ import pytest
 from vidinpaint.core.errors import ClipError, MaskError, SettingError
 from vidinpaint.core.window import Box
 from vidinpaint.masks.masks import Masks, open_masks
+from vidinpaint.masks.sources.text import Text
 from vidinpaint.masks.specs import MaskSpec, parse_mask
 
 WIDTH, HEIGHT, COUNT = 64, 48, 40
@@ -182,6 +183,12 @@ def test_boxes_at_the_frame() -> None:
     assert "cut" in masks.notes[0]
     with pytest.raises(MaskError, match="64 x 48"):
         _open("64,0,5,5")
+
+
+def test_a_box_where_subtitles_are_is_told_of_the_search_for_text() -> None:
+    (note,) = _open("10,38,44,8").notes
+    assert parse_mask(note.partition("--mask ")[2].split()[0]).source == Text(area="10,38,44,8")
+    assert _open("44,38,18,8").notes == _open("10,4,44,8").notes == []
 
 
 def test_nothing_to_inpaint_is_said() -> None:

@@ -8,6 +8,8 @@ from vidinpaint.core import window
 from vidinpaint.core.errors import MaskError
 from vidinpaint.masks.sources.interface import MaskSource, TargetClip
 
+LOW = 0.6  # of the frame's height: subtitles begin further down
+
 
 @dataclass(frozen=True)
 class Box(MaskSource):
@@ -30,6 +32,14 @@ class Box(MaskSource):
             )
         if box.x + box.width > width or box.y + box.height > height:
             clip.note(f"{clip.name} is cut off at the edge of the frame of {width} x {height}")
+        if _is_band_of_subtitles(box, width, height):
+            area = f"{box.x},{box.y},{box.width},{box.height}"
+            clip.note(f"if {clip.name} holds subtitles, --mask text:{area} keeps the picture around their letters")
         mask = np.zeros((height, width), bool)
         mask[box.slices] = True
         return mask
+
+
+def _is_band_of_subtitles(box: window.Box, width: int, height: int) -> bool:
+    """Whether a box is low, and spans the middle third of the frame."""
+    return box.y > LOW * height and box.x <= width / 3 and box.x + box.width >= 2 * width / 3

@@ -48,6 +48,12 @@ def test_boxes_that_overlap_are_masked_to_their_corners(words: tuple[str, str]) 
     assert_masked_exactly(*subtitled(background(FRAMES, 2), dict(zip(words, (138, 160))), 0.6))
 
 
+def test_the_picture_between_a_dark_box_and_a_black_bar_is_no_bright_box() -> None:
+    frames = background(FRAMES, 2)
+    frames[:, 176:] = 0
+    assert_masked_exactly(*subtitled(frames, {"I was there all the time": 132, "Where?": 160}, 0.5))
+
+
 def three_subtitles() -> tuple[np.ndarray, np.ndarray]:
     frames, boxes = subtitled(background(FRAMES, 2), {"Where were you?": 155}, 0.7)
     return np.concatenate([frames] * 3), np.concatenate([boxes] * 3)

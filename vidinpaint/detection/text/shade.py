@@ -83,12 +83,13 @@ def shade_of(
     room, ground = _room(look, text, others), _ground(present[:, text.slices[0]], text)
     down, across = steps(present, absent), steps(present.swapaxes(1, 2), absent.swapaxes(1, 2))
     fits = [_fitted(down.times(sign), across.times(sign), text, room, ground) for sign in (-1, 1)]  # dark, and bright
-    evidence, shade = max(fits, key=lambda fit: fit[0])
-    return None if evidence < LONG else replace(shade, box=shade.box.moved(look.box.x, look.box.y))
+    # One clear side must not decide: between the dark box of another line and a black bar, the picture is bright.
+    evidence, shade = max(fits, key=lambda fit: (fit[0] >= EACH, fit[1].certain, fit[0]))
+    return None if evidence < EACH else replace(shade, box=shade.box.moved(look.box.x, look.box.y))
 
 
 def _fitted(down: Steps, across: Steps, text: Box, room: _Room, ground: np.ndarray) -> tuple[float, Shade]:
-    """The evidence for a box around the text, and that box, in pixels of what is seen.
+    """The mean evidence for a box around the text, and that box, in pixels of what is seen; 0 without a clear side.
 
     ground  bool (w,): the columns without letters
     """
@@ -111,11 +112,11 @@ def _fitted(down: Steps, across: Steps, text: Box, room: _Room, ground: np.ndarr
     certain = own > OWN if down.own.any() else evidence > CLEAR[0] and min(before, behind) > CLEAR[1]
     above = max(upper[0], UNKNOWN if room.above == 0 else 0.0)
     below = max(lower[0], UNKNOWN if room.below == len(down.seen) - 1 else 0.0)
-    enough = evidence + above + below + before + behind >= 5 * EACH
+    mean = (evidence + above + below + before + behind) / 5
     box = _with_corners(Box(left, top, right - left, bottom - top), down.both, room, math.ceil(CORNER * text.height))
     own_ends = min(across.own[left, top:bottom].mean(), -across.own[right, top:bottom].mean())
     evident = certain and bool(min(before, behind) > ENDS and own_ends > OWN) and _is_around(box, text)
-    return evidence if enough and not _is_streak(box, text, len(ground)) else 0.0, Shade(box, certain, evident)
+    return mean if evidence >= LONG and not _is_streak(box, text, len(ground)) else 0.0, Shade(box, certain, evident)
 
 
 def _is_around(box: Box, text: Box) -> bool:

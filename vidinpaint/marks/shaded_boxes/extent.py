@@ -12,6 +12,7 @@ import numpy as np
 from vidinpaint.numerics.morphology import distance_outside, erode
 
 EDGE = 5  # pixels along the edge of the masks in which what is bright may be the scene
+BESIDE = 5  # pixels of a row beside other boxes, from which these alone tell of it
 SIDE = 0.5  # share of a row or a column that is verified at a side of the rectangle
 OUTLINED = 0.9  # of the brightness of the brightest ring around the letters, below which a ring is their outline
 WIDEST = 0.2  # of the height of the box: that of an outline
@@ -63,7 +64,7 @@ class Extent:
     def _rectangle(self, verified: np.ndarray) -> np.ndarray:
         """The mask may be too large. If possible, a row is judged beside other boxes: they would pass for this one."""
         alone = self.free & ~self.others
-        counted = np.where(alone.sum(1, keepdims=True) >= EDGE, alone, self.free)
+        counted = np.where(alone.sum(1, keepdims=True) >= BESIDE, alone, self.free)
         rows, columns = (
             _span(((verified & counted).sum(axis) > SIDE * counted.sum(axis) + 1) | (self._own_letters.sum(axis) > 1))
             for axis in (1, 0)

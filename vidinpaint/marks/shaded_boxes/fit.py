@@ -2,7 +2,8 @@
 
 A shade shows  gain * picture + light.  The inpainted picture is right in most pixels, so a robust line through both
 tells the two numbers. Everything else in the box must be told from the picture: letters with their outline, emblems,
-the edges of the box, and the stripe in which the boxes of two lines overlap.
+the edges of the box, and the stripe in which the boxes of two lines overlap. Single pixels tell that where the
+inpainted picture is right, and the shape of the box (`Extent`) where it is not.
 """
 
 from typing import NamedTuple

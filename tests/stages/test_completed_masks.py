@@ -78,11 +78,13 @@ def test_masks_are_taken_as_they_are_if_asked_for(clip: np.ndarray) -> None:
     np.testing.assert_array_equal(result[[*DROPPED]], clip[[*DROPPED]])
 
 
-@pytest.mark.parametrize("why", ["it does not move", "it is away for long"])
+@pytest.mark.parametrize("why", ["it does not move", "another one rests after it", "it is away for long"])
 def test_frames_that_were_left_out_on_purpose_stay(clip: np.ndarray, why: str) -> None:
     masks, without = discs(RADIUS + 2), slice(5, 8)
     if why == "it does not move":
         masks[:] = masks[10]
+    elif why == "another one rests after it":
+        masks[:12], masks[12:], without = masks[10], masks[13], slice(11, 13)
     else:
         without = slice(5, 19)
     masks[without] = False

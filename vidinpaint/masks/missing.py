@@ -20,6 +20,7 @@ from vidinpaint.tracking.view import View, surroundings
 
 LONGEST = 12  # frames in a row
 MANY = 2  # gaps in a shot, from which on masks are missing at its ends, too, and not left out on purpose
+RESTING = 6  # frames with the same mask, which no program that follows an object makes; masks may be held for fewer
 LIKE, UNLIKE = -0.3, -0.6  # likeness of what is the object, and of what is not, even where one mask is carried to
 RECOGNISED = 0.97  # share of the masks beside a gap that must be like the object
 DOUBTS = (2, 3, 5, 8, 12)  # pixels of the small pictures by which a mask is widened where it is in doubt
@@ -33,16 +34,23 @@ def missing_ranges(masks: Masks, shots: Sequence[Range]) -> tuple[Range, ...]:
     """Half-open ranges of at most `LONGEST` frames without a mask, between frames of one shot with masks that differ.
 
     The same mask on both sides was drawn for these times: what it marks does not move, and is not there in between.
+    Nor is anything there between two masks that both rest, as those of subtitles do.
     In a shot with `MANY` such gaps, so few frames at its beginning and at its end count as well.
     """
     found = []
     for start, stop in shots:
         marked = [frame for frame in range(start, stop) if masks.share(frame)]
         gaps = [(one + 1, other) for one, other in pairwise(marked) if 1 < other - one <= LONGEST + 1]
-        gaps = [gap for gap in gaps if (masks.read(gap[0] - 1, gap[0]) != masks.read(gap[1], gap[1] + 1)).any()]
+        gaps = [gap for gap in gaps if not _is_pause(masks, *gap)]
         ends = [(start, marked[0]), (marked[-1] + 1, stop)] if len(gaps) >= MANY else []
         found += gaps + [(first, last) for first, last in ends if 0 < last - first <= LONGEST]
     return tuple(sorted(found))
+
+
+def _is_pause(masks: Masks, start: int, stop: int) -> bool:
+    before, after = masks.read(max(0, start - RESTING), start), masks.read(stop, min(stop + RESTING, len(masks)))
+    both_rest = all(len(side) == RESTING and (side == side[0]).all() for side in (before, after))
+    return both_rest or np.array_equal(before[-1], after[0])
 
 
 class MissingMasks:

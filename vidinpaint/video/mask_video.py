@@ -21,20 +21,33 @@ class MaskVideo:
         self._reader = open_reader(path)
         self._lock = Lock()  # one thread reads windows ahead while others read the masks of reference frames
         base = self._reader.info.time_base
-        self._pts = np.array([scanned.pts for scanned in self._reader.scan(side=8)], np.int64)
+        self._pts = np.array([scanned.pts for scanned in self._reader.scan()], np.int64)
         self.times = [(int(pts) - int(self._pts[0])) * base for pts in self._pts]
         """Presentation time of each frame, in seconds after the first."""
 
     def read(self, start: int, stop: int) -> Iterator[np.ndarray]:
-        """Each of the frames start:stop as uint8 (H, W, 3) RGB, or (H, W, 4) RGBA if the video has opacity."""
+        """Each of the frames start:stop as uint8 (H, W, 3) RGB; (H, W, 4) RGBA with opacity, (H, W) if it is grey."""
         with self._lock:
             clip = self._reader.read(self._pts, start, stop)
         for t in range(start, stop):
             frame = clip.cut(t, t + 1)
-            image = rgb8(frame)[0]
+            image = _luma8(frame)[0] if _is_grey(frame) else rgb8(frame)[0]
             if clip.format.alpha:
                 image = np.dstack([image, _eight_bit(frame.planes[-1][0], clip.format.bits)])
             yield np.ascontiguousarray(self._reader.info.turn(image))
+
+
+def _is_grey(clip: Clip) -> bool:
+    """Whether its luma tells all, as that of most masks does; RGB takes several times as long."""
+    if clip.format.kind == "rgb" or clip.format.alpha:
+        return False
+    return all((chroma == 1 << (clip.format.bits - 1)).all() for chroma in clip.planes[1:])
+
+
+def _luma8(clip: Clip) -> np.ndarray:
+    """uint8 (T, H, W), in the full range."""
+    luma = luma_from_planes(clip, Box(0, 0, clip.width, clip.height))
+    return np.stack([cv2.convertScaleAbs(one, alpha=255) for one in luma])
 
 
 def _eight_bit(opacity: np.ndarray, bits: int) -> np.ndarray:
@@ -55,10 +68,7 @@ class ClipFrames:
 
     def grey(self, start: int, stop: int) -> np.ndarray:
         """uint8 (stop - start, H, W): the luma of the frames start:stop, as they are stored."""
-        clip = self._read(start, stop)
-        return np.stack(
-            [cv2.convertScaleAbs(one, alpha=255) for one in luma_from_planes(clip, Box(0, 0, clip.width, clip.height))]
-        )
+        return _luma8(self._read(start, stop))
 
     def _read(self, start: int, stop: int) -> Clip:
         with self._lock:

@@ -1,9 +1,10 @@
-"""`RecentMasks`: masks that were read from files are kept, with a bit for each pixel.
+"""`RecentMasks`: masks that were read from files are kept, compressed.
 
 Planning, the searches for overlays and shadows, and the windows all read them: each image was decoded up to nine times,
 which took a tenth of a run.
 """
 
+import zlib
 from itertools import groupby
 from threading import Lock
 
@@ -11,7 +12,7 @@ import numpy as np
 
 from vidinpaint.masks.sources.interface import ReadMasks
 
-MAX_BYTES = 32_000_000  # 620 masks of 854 x 480 pixels, 120 of 1920 x 1080
+MAX_BYTES = 32_000_000  # about ten minutes of subtitles at 1280 x 720
 
 
 class RecentMasks:
@@ -19,7 +20,8 @@ class RecentMasks:
 
     def __init__(self, read: ReadMasks, shape: tuple[int, int]) -> None:
         self._read, self._shape, self._lock = read, shape, Lock()
-        self._kept: dict[int, np.ndarray] = {}
+        self._kept: dict[int, bytes] = {}
+        self._bytes = 0
 
     def __call__(self, start: int, stop: int) -> np.ndarray:
         masks = np.empty((stop - start, *self._shape), bool)
@@ -27,9 +29,12 @@ class RecentMasks:
             for is_kept, run in groupby(range(start, stop), self._kept.__contains__):
                 frames = list(run)
                 new = () if is_kept else self._read(frames[0], frames[-1] + 1)
-                self._kept.update(zip(frames, map(np.packbits, new)))
+                for frame, mask in zip(frames, new):
+                    self._kept[frame] = zlib.compress(np.packbits(mask).data, zlib.Z_BEST_SPEED)
+                    self._bytes += len(self._kept[frame])
             for frame, mask in enumerate(masks, start):
-                mask[:] = np.unpackbits(self._kept[frame], count=mask.size).view(bool).reshape(mask.shape)
-            while len(self._kept) * np.prod(self._shape) > 8 * MAX_BYTES:
-                del self._kept[next(iter(self._kept))]
+                bits = np.frombuffer(zlib.decompress(self._kept[frame]), np.uint8)
+                mask[:] = np.unpackbits(bits, count=mask.size).view(bool).reshape(mask.shape)
+            while self._bytes > MAX_BYTES:
+                self._bytes -= len(self._kept.pop(next(iter(self._kept))))
         return masks

@@ -3,6 +3,7 @@
 from dataclasses import dataclass, field
 from fractions import Fraction
 from pathlib import Path
+from unittest.mock import Mock
 
 import cv2
 import numpy as np
@@ -118,6 +119,16 @@ def test_mask_video_is_matched_by_time_and_read_in_small_pieces(tmp_path: Path, 
     masks = _open(_video_file(tmp_path), video=video)
     np.testing.assert_array_equal(masks.read(0, COUNT), _moving() > 127)
     assert video.max_read <= 16
+
+
+def test_reading_many_masks_shows_progress_once(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("vidinpaint.masks.masks.MANY", COUNT)
+    masks, progress = _open(_video_file(tmp_path), video=FakeVideo(_moving())), Mock()
+    masks.measure(progress)
+    masks.measure(progress)
+    progress.begin.assert_called_once_with("read masks", COUNT)
+    assert sum(call.args[0] for call in progress.advance.call_args_list) == COUNT
+    assert masks.boxes(3) == (Box(3, 10, 8, 10),)
 
 
 def test_mask_video_too_short(tmp_path: Path) -> None:

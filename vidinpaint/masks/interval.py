@@ -62,8 +62,11 @@ class Interval:
 
         return Interval(start, stop, np.zeros_like(self.still), (("the masks", read),), 0)
 
-    def scan(self) -> list[MaskExtent]:
-        """The extent of the mask in each frame; the same object for all frames where nothing moves."""
+    def scan(self, advance: Callable[[int], None] = lambda frames: None) -> list[MaskExtent]:
+        """The extent of the mask in each frame; the same object for all frames where nothing moves.
+
+        advance  is called with the number of masks that have just been read. Default: nothing is
+        """
         if not self.moving:
             return [_extent(self.still)] * (self.stop - self.start)
         extents: list[MaskExtent] = []
@@ -71,6 +74,7 @@ class Interval:
             masks = self.read(at, min(at + CHUNK, self.stop))
             for mask, is_new in zip(masks, changed(masks)):
                 extents.append(_extent(mask) if is_new else extents[-1])
+            advance(len(masks))
         return extents
 
 

@@ -13,6 +13,7 @@ import numpy as np
 
 from vidinpaint.core.errors import MaskError
 from vidinpaint.core.orientation import UPRIGHT, Turn
+from vidinpaint.core.progress import Progress
 from vidinpaint.core.window import Box
 from vidinpaint.detection.detection import Detections
 from vidinpaint.masks.groups import Origin, mask_groups
@@ -26,6 +27,7 @@ from vidinpaint.masks.specs import KINDS, MaskSpec
 log = logging.getLogger(__name__)
 
 MAX_SHARE = 0.5  # of the picture: masks that cover more may be negatives, and are noted
+MANY = 250  # masks that take long enough to read for a progress bar
 
 
 class Masks:
@@ -171,6 +173,13 @@ class Masks:
     def share(self, index: int) -> float:
         """Share of one frame that is masked, 0 to 1."""
         return self._extent(index)[1]
+
+    def measure(self, progress: Progress) -> None:
+        """Read all masks for their extents now, if they are so many that it should be shown."""
+        unread = {at: one for at, one in enumerate(self._intervals) if one.moving and at not in self._extents_of}
+        if (count := sum(one.stop - one.start for one in unread.values())) >= MANY:
+            progress.begin("read masks", count)
+            self._extents_of.update({at: one.scan(progress.advance) for at, one in unread.items()})
 
     def _extent(self, index: int) -> MaskExtent:
         number = bisect_right(self._starts, index) - 1

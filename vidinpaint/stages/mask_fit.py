@@ -8,6 +8,7 @@ from typing import ClassVar
 import numpy as np
 
 from vidinpaint.core.graph import Phase
+from vidinpaint.core.progress import Progress
 from vidinpaint.core.ranges import merged
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box
@@ -58,7 +59,9 @@ class MeasureFit(Settings):
     name: ClassVar[str] = "mask_fit"
     phase: ClassVar[Phase] = "plan"
 
-    def __call__(self, reader: Reader, given_masks: Masks, timeline: Timeline) -> MaskFit:
+    def __call__(self, reader: Reader, given_masks: Masks, timeline: Timeline, progress: Progress) -> MaskFit:
+        for _, masks in given_masks.groups:
+            masks.measure(progress)
         reader = deinterlacing(reader, timeline.field_delays, given_masks.read)  # combs would pass for an outline
         return MaskFit.of([self._of_group(reader, timeline, *group) for group in given_masks.groups])
 

@@ -11,6 +11,7 @@ from vidinpaint.core.closed_groups import ClosedGroups
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.machine_memory import free_memory, machine_memory
 from vidinpaint.core.numbering import ranges_in_words, ranges_of
+from vidinpaint.core.progress import Progress
 from vidinpaint.core.ranges import between, divided
 from vidinpaint.core.settings import Table, setting
 from vidinpaint.core.window import Plan, Window
@@ -46,6 +47,7 @@ class MakePlan(WindowSettings):
         reader: Reader,
         masks: Masks,
         timeline: Timeline,
+        progress: Progress,
         closed_groups: ClosedGroups | None = None,
         mask_boxes: MaskBoxes | None = None,
         open_ends: OpenEnds | None = None,
@@ -55,6 +57,7 @@ class MakePlan(WindowSettings):
         mask_boxes  of the masks with their shadows, which the crops must hold. Default: those of the masks
         open_ends   at which shots are divided. Default: none
         """
+        masks.measure(progress)
         fitted = self.fitted()
         notes: tuple[str, ...] = () if fitted == self else (_note(fitted.memory, self.memory),)
         if open_ends and (cuts := open_ends.between(0, len(timeline))):

@@ -6,7 +6,11 @@ import pytest
 import torch
 
 from tests.evaluation.images import texture, worse
-from vidinpaint.evaluation.haarpsi import SMALLEST, haar_similarity
+from vidinpaint.evaluation.haarpsi import SMALLEST, local_similarities
+
+
+def haar_similarity(first: np.ndarray, second: np.ndarray, mask: np.ndarray | None = None) -> float:
+    return local_similarities(first, second).index(mask)
 
 
 def by_piq(first: np.ndarray, second: np.ndarray) -> float:

@@ -12,7 +12,7 @@ from vidinpaint.video.readers import Reader
 def time_stamps(reader: Reader, progress: Progress) -> np.ndarray:
     """int64 (T,): the time stamps of all frames, found by a scan; a step of progress for each of them."""
     pts = []
-    for scanned in reader.scan(side=8):
+    for scanned in reader.scan():
         progress.advance(1)
         pts.append(scanned.pts)
     return np.array(pts, np.int64)

@@ -5,6 +5,7 @@ quality assessment; the variant for colour images.
 """
 
 import math
+from dataclasses import dataclass
 
 import cv2
 import numpy as np
@@ -16,13 +17,26 @@ SMALLEST = 16
 """Least height and width in pixels, so that the largest wavelet fits into the halved image."""
 
 
-def haar_similarity(first: np.ndarray, second: np.ndarray, mask: np.ndarray | None = None) -> float:
-    """HaarPSI of two RGB images (H, W, 3), 0..255, at least 16 x 16.
+@dataclass(frozen=True)
+class LocalSimilarities:
+    """Each float64 (3, h, w) at half the size of the images: of the two directions, and of chroma."""
 
-    mask  bool (H, W), True at least once: only these pixels count. Default: None, all pixels
-    """
-    x, y = _halved(first.astype(np.float32) @ YIQ.T), _halved(second.astype(np.float32) @ YIQ.T)
-    counted = None if mask is None else _halved(mask.astype(np.float32)) > 0
+    similarity: np.ndarray
+    weight: np.ndarray
+
+    def index(self, mask: np.ndarray | None = None) -> float:
+        """HaarPSI. mask bool (H, W), True at least once: only these pixels count. Default: None, all pixels"""
+        counted = slice(None) if mask is None else _halved(mask.astype(np.float32)) > 0
+        similarity, weight = self.similarity[:, counted], self.weight[:, counted]
+        total = float(weight.sum())
+        if not total:  # both black, where no structure and no brightness differs
+            return 1.0
+        return _inverse_logistic(float((_logistic(similarity) * weight).sum()) / total) ** 2
+
+
+def local_similarities(first: np.ndarray, second: np.ndarray) -> LocalSimilarities:
+    """Of two RGB images (H, W, 3), 0..255, at least 16 x 16."""
+    x, y = (cv2.transform(_halved(image.astype(np.float32)), YIQ) for image in (first, second))
     chroma = [_similarity(_mean_of_four(x[..., i]), _mean_of_four(y[..., i])) for i in (1, 2)]
     pairs, weights = [], []
     for vertical in (False, True):
@@ -33,13 +47,7 @@ def haar_similarity(first: np.ndarray, second: np.ndarray, mask: np.ndarray | No
         weights.append(np.maximum(of_x[2], of_y[2]))
     pairs.append((chroma[0] + chroma[1]) / 2)
     weights.append((weights[0] + weights[1]) / 2)
-    similarity, weight = np.stack(pairs).astype(np.float64), np.stack(weights).astype(np.float64)
-    if counted is not None:
-        similarity, weight = similarity[:, counted], weight[:, counted]
-    total = float(weight.sum())
-    if not total:  # both black, where no structure and no brightness differs
-        return 1.0
-    return _inverse_logistic(float((_logistic(similarity) * weight).sum()) / total) ** 2
+    return LocalSimilarities(np.stack(pairs).astype(np.float64), np.stack(weights).astype(np.float64))
 
 
 def _halved(image: np.ndarray) -> np.ndarray:

@@ -1,8 +1,16 @@
 """What metrics have in common."""
 
-from typing import Protocol
+from typing import NamedTuple, Protocol
 
 import numpy as np
+
+
+class Frames(NamedTuple):
+    """The frame of the same time of each clip, uint8 RGB (H, W, 3); mask bool (H, W), True = was inpainted."""
+
+    output: np.ndarray
+    truth: np.ndarray
+    mask: np.ndarray
 
 
 class FrameMetric(Protocol):

@@ -1,29 +1,25 @@
 """How close an output is to the truth, and how steady it is over time, in one pass.
 
-Frames are uint8 RGB (H, W, 3), masks bool (H, W) with True = was inpainted. Only two frames of each clip are in memory
-at a time. A value is None where there was nothing to measure (no mask, a single frame).
+Frames are uint8 RGB (H, W, 3), masks bool (H, W) with True = was inpainted. Only a few frames of each clip are in
+memory at a time. A value is None where there was nothing to measure (no mask, a single frame).
 """
 
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Any, NamedTuple
+from dataclasses import fields
+from itertools import chain, pairwise
+from typing import Any
 
-import cv2
 import numpy as np
 
 from vidinpaint.core.errors import ClipError
 from vidinpaint.evaluation.evaluation import Evaluation
-from vidinpaint.evaluation.interface import FrameMetric
-from vidinpaint.evaluation.pixel_metrics import PixelMetrics
+from vidinpaint.evaluation.interface import FrameMetric, Frames
+from vidinpaint.evaluation.mean import Mean
+from vidinpaint.evaluation.pixel_metrics import decibels, pixel_means
 from vidinpaint.evaluation.ssim import WINDOW
-from vidinpaint.evaluation.temporal import TemporalMetrics, motion
-
-
-class _Frames(NamedTuple):
-    """The frame of the same time of each clip."""
-
-    output: np.ndarray
-    truth: np.ndarray
-    mask: np.ndarray
+from vidinpaint.evaluation.temporal import temporal_means
+from vidinpaint.numerics.threads import few_at_once
 
 
 def evaluate(
@@ -39,39 +35,36 @@ def evaluate(
 
     Raises ClipError if sizes differ, output and truth differ in length, or there are fewer masks than frames.
     """
-    metrics: list[FrameMetric] = [PixelMetrics(), *perceptual]
-    output_metrics, truth_metrics = TemporalMetrics(), TemporalMetrics()
-    before: _Frames | None = None
+    means: dict[str, Mean] = defaultdict(Mean)
+    notes: dict[str, None] = {}
     count = 0
-    for now in _aligned(output, truth, masks):
-        for metric in metrics:
-            metric.add(now.output, now.truth, now.mask)
-        if before is not None:
-            flow, visible = motion(_grey(before.truth), _grey(now.truth))
-            both_masked = before.mask & now.mask
-            output_metrics.add(before.output, now.output, flow, visible, before.mask, both_masked)
-            truth_metrics.add(before.truth, now.truth, flow, visible, before.mask, both_masked)
-        before = now
+    for now, own_means, own_notes in few_at_once(_measured, pairwise(chain([None], _aligned(output, truth, masks)))):
+        for name, mean in own_means.items():
+            means[name].include(mean)
+        notes |= dict.fromkeys(own_notes)
+        for metric in perceptual:
+            metric.add(*now)
         count += 1
     if not count:
         raise ClipError("at least one frame to compare", "none", "Give an output and a truth that have frames.")
-    values: dict[str, Any] = {name: value for metric in metrics for name, value in metric.values().items()}
-    return Evaluation(
-        frames=count,
-        **values,
-        warp_error_output=output_metrics.warp_error.value,
-        warp_error_truth=truth_metrics.warp_error.value,
-        warp_error_masked_output=output_metrics.warp_error_masked.value,
-        warp_error_masked_truth=truth_metrics.warp_error_masked.value,
-        flicker_output=output_metrics.flicker.value,
-        flicker_truth=truth_metrics.flicker.value,
-        notes=tuple(note for metric in metrics for note in metric.notes),
-    )
+    values: dict[str, Any] = {field.name: means[field.name].value for field in fields(Evaluation)}
+    values |= {name: decibels(values[name]) for name in ("psnr", "psnr_masked")}
+    values |= {name: value for metric in perceptual for name, value in metric.values().items()}
+    values |= {"frames": count, "notes": (*notes, *(note for metric in perceptual for note in metric.notes))}
+    return Evaluation(**values)
+
+
+def _measured(pair: tuple[Frames | None, Frames | None]) -> tuple[Frames, dict[str, Mean], list[str]]:
+    """The second of two frames, the means that need no network, and notes; the first frame has none before it."""
+    before, now = pair
+    assert now
+    notes: list[str] = []
+    return now, pixel_means(*now, notes) | (temporal_means(before, now) if before else {}), notes
 
 
 def _aligned(
     output: Iterable[np.ndarray], truth: Iterable[np.ndarray], masks: Iterable[np.ndarray]
-) -> Iterator[_Frames]:
+) -> Iterator[Frames]:
     """Output, truth and mask of each frame; raises ClipError where sizes or lengths differ."""
     outputs, truths, all_masks = iter(output), iter(truth), iter(masks)
     count = 0
@@ -84,7 +77,7 @@ def _aligned(
         if mask is None:
             raise ClipError("a mask for every frame", f"masks for only {count} frames", "Give masks for all frames.")
         _require_same_size(output_frame, truth_frame, mask)
-        yield _Frames(output_frame, truth_frame, mask)
+        yield Frames(output_frame, truth_frame, mask)
         count += 1
 
 
@@ -116,7 +109,3 @@ def _require_same_size(output: np.ndarray, truth: np.ndarray, mask: np.ndarray) 
 
 def _size(frame: np.ndarray) -> str:
     return f"{frame.shape[1]} x {frame.shape[0]}"
-
-
-def _grey(frame: np.ndarray) -> np.ndarray:
-    return cv2.cvtColor(frame, cv2.COLOR_RGB2GRAY)

@@ -1,4 +1,4 @@
-"""`PixelMetrics`: what needs no weights and no other frame: PSNR, SSIM, MS-SSIM and HaarPSI."""
+"""`pixel_means`: what needs no weights and no other frame: PSNR, SSIM, MS-SSIM and HaarPSI."""
 
 import math
 
@@ -11,39 +11,26 @@ from vidinpaint.evaluation.mean import Mean
 from vidinpaint.evaluation.ssim import structural_similarity
 
 
-class PixelMetrics:
-    """Means over a clip; a `FrameMetric`."""
+def pixel_means(output: np.ndarray, truth: np.ndarray, mask: np.ndarray, notes: list[str]) -> dict[str, Mean]:
+    """Of two frames uint8 RGB (H, W, 3), by the fields of `Evaluation`; for PSNR, of squared errors, see `decibels`.
 
-    def __init__(self) -> None:
-        self.notes: list[str] = []
-        self._squared_error, self._squared_error_masked = Mean(), Mean()
-        self._ssim, self._ms_ssim, self._haarpsi, self._haarpsi_masked = Mean(), Mean(), Mean(), Mean()
-
-    def add(self, output: np.ndarray, truth: np.ndarray, mask: np.ndarray) -> None:
-        squares = (output.astype(np.float32) - truth) ** 2
-        self._squared_error.add(squares)
-        self._squared_error_masked.add(squares[mask])
-        greys = [cv2.cvtColor(frame, cv2.COLOR_RGB2GRAY) for frame in (output, truth)]
-        self._ssim.add(structural_similarity(*greys))
-        if not too_small(truth, ms_ssim.SMALLEST, "MS-SSIM", self.notes):
-            self._ms_ssim.add(ms_ssim.multi_scale_similarity(*greys))
-        if not too_small(truth, haarpsi.SMALLEST, "HaarPSI", self.notes):
-            self._haarpsi.add(haarpsi.haar_similarity(output, truth))
-            if mask.any():
-                self._haarpsi_masked.add(haarpsi.haar_similarity(output, truth, mask))
-
-    def values(self) -> dict[str, float | None]:
-        return {
-            "psnr": _decibel(self._squared_error.value),
-            "psnr_masked": _decibel(self._squared_error_masked.value),
-            "ssim": self._ssim.value,
-            "ms_ssim": self._ms_ssim.value,
-            "haarpsi": self._haarpsi.value,
-            "haarpsi_masked": self._haarpsi_masked.value,
-        }
+    mask   bool (H, W), True = was inpainted
+    notes  gets a line for each figure for which the frames are too small
+    """
+    squares = np.square(cv2.absdiff(output, truth), dtype=np.uint16)
+    greys = [cv2.cvtColor(frame, cv2.COLOR_RGB2GRAY) for frame in (output, truth)]
+    means = {"psnr": Mean(squares), "psnr_masked": Mean(squares[mask]), "ssim": Mean(structural_similarity(*greys))}
+    if not too_small(truth, ms_ssim.SMALLEST, "MS-SSIM", notes):
+        means["ms_ssim"] = Mean(ms_ssim.multi_scale_similarity(*greys))
+    if not too_small(truth, haarpsi.SMALLEST, "HaarPSI", notes):
+        similarities = haarpsi.local_similarities(output, truth)
+        means["haarpsi"] = Mean(similarities.index())
+        if mask.any():
+            means["haarpsi_masked"] = Mean(similarities.index(mask))
+    return means
 
 
-def _decibel(mean_square: float | None) -> float | None:
+def decibels(mean_square: float | None) -> float | None:
     """PSNR for samples of 0..255; inf for no error at all."""
     if mean_square is None:
         return None

@@ -4,36 +4,29 @@ Lai et al. 2018, "Learning blind video temporal consistency", section 4.2 (warpi
 Sundaram et al. 2010, "Dense point trajectories by GPU-accelerated large displacement optical flow" (occlusion).
 """
 
+import cv2
 import numpy as np
 
+from vidinpaint.evaluation.interface import Frames
 from vidinpaint.evaluation.mean import Mean
 from vidinpaint.flow.consistency import forward_backward_error
 from vidinpaint.flow.dis import Dis
 from vidinpaint.numerics.resampling import warped
 from vidinpaint.numerics.threads import one_opencv_thread
 
+MEAN_OF_SQUARES = np.full((1, 3), 1 / (3 * 255**2))  # of the three colours, for samples in [0, 1]
 
-class TemporalMetrics:
-    """Warping error and flicker of one clip."""
 
-    def __init__(self) -> None:
-        self.warp_error, self.warp_error_masked, self.flicker = Mean(), Mean(), Mean()
-
-    def add(
-        self,
-        frame: np.ndarray,
-        following: np.ndarray,
-        flow: np.ndarray,
-        visible: np.ndarray,
-        mask: np.ndarray,
-        both_masked: np.ndarray,
-    ) -> None:
-        """Compare a frame with the next one; visible bool (H, W): not occluded in it."""
-        shown = warped(following.astype(np.float32), flow)
-        squares = ((frame / np.float32(255) - shown / np.float32(255)) ** 2).mean(axis=2)
-        self.warp_error.add(squares[visible])
-        self.warp_error_masked.add(squares[visible & mask])
-        self.flicker.add(np.abs(following[both_masked].astype(np.int16) - frame[both_masked]))
+def temporal_means(before: Frames, now: Frames) -> dict[str, Mean]:
+    """Of a frame and the next one, by the fields of `Evaluation`; both clips go by the motion of the truth."""
+    flow, visible = motion(*(cv2.cvtColor(frames.truth, cv2.COLOR_RGB2GRAY) for frames in (before, now)))
+    both_masked, means = before.mask & now.mask, {}
+    for clip, frame, following in ("output", before.output, now.output), ("truth", before.truth, now.truth):
+        squares = cv2.transform(np.square(warped(following.astype(np.float32), flow) - frame), MEAN_OF_SQUARES)
+        means[f"warp_error_{clip}"] = Mean(squares[visible])
+        means[f"warp_error_masked_{clip}"] = Mean(squares[visible & before.mask])
+        means[f"flicker_{clip}"] = Mean(cv2.absdiff(following, frame)[both_masked])
+    return means
 
 
 def motion(grey: np.ndarray, following: np.ndarray) -> tuple[np.ndarray, np.ndarray]:

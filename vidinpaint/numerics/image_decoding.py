@@ -26,6 +26,7 @@ import numpy as np
 from vidinpaint.core.errors import ImageError
 from vidinpaint.core.orientation import Turn, file_turn
 from vidinpaint.core.tiff_directory import Directory
+from vidinpaint.numerics.shared_option import SharedOption
 
 _TIFF = (b"II*\0", b"MM\0*", b"II+\0", b"MM\0+")
 _PNG = b"\x89PNG\r\n\x1a\n"
@@ -35,6 +36,7 @@ _WHITE_IS_ZERO, _GREY_OR_COLOUR = 0, (0, 1, 2, 3, 6)  # 1 grey, 2 RGB, 3 palette
 _UNSPECIFIED, _UNASSOCIATED, _SEPARATE = 0, 2, 2
 _CONVERT = "Save it as an RGB PNG or TIFF of 8 or 16 bits first."
 _COPY = "Get a complete copy of it."
+_LOG_LEVEL = SharedOption(cv2.utils.logging.getLogLevel, cv2.utils.logging.setLogLevel, 0)
 
 
 class Decoded(NamedTuple):
@@ -86,12 +88,8 @@ def image_count(path: Path) -> int | None:
 @contextmanager
 def quiet() -> Iterator[None]:
     """Keeps OpenCV from writing about broken files to stderr; the error that is raised explains it in one line."""
-    level = cv2.utils.logging.getLogLevel()
-    cv2.utils.logging.setLogLevel(0)
-    try:
+    with _LOG_LEVEL.changed():
         yield
-    finally:
-        cv2.utils.logging.setLogLevel(level)
 
 
 @contextmanager

@@ -11,7 +11,7 @@ each call, and several calls at once, it is the same on every machine.
 
 import os
 from collections import deque
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor, wait
 from contextlib import contextmanager
 from functools import cache
@@ -23,9 +23,12 @@ import cv2
 import numba
 import numpy as np
 
+from vidinpaint.numerics.shared_option import SharedOption
+
 _Item = TypeVar("_Item")
 _Result = TypeVar("_Result")
 FEW = 4  # items of a stream that are held at a time
+_OPENCV_THREADS = SharedOption(cv2.getNumThreads, cv2.setNumThreads, 1)
 
 
 def in_threads(function: Callable[[_Item], _Result], items: Iterable[_Item]) -> list[_Result]:
@@ -46,7 +49,7 @@ def few_at_once(function: Callable[[_Item], _Result], items: Iterator[_Item]) ->
 
 def stacked(function: Callable[[_Item], np.ndarray], items: Iterable[_Item]) -> np.ndarray:
     """As `in_threads` for one item or more, with results of the same shape and type: they become one array."""
-    return _each_stacked(lambda item: [function(item)], list(items))[0]
+    return each_stacked(lambda item: [function(item)], list(items))[0]
 
 
 def frame_by_frame(function: Callable[..., tuple[np.ndarray, ...]], *arrays: np.ndarray) -> tuple[np.ndarray, ...]:
@@ -56,11 +59,14 @@ def frame_by_frame(function: Callable[..., tuple[np.ndarray, ...]], *arrays: np.
     a whole window, most of the time would go into waiting for the machine's.
     """
     frames = [[array[t : t + 1] for array in arrays] for t in range(len(arrays[0]))]
-    return _each_stacked(lambda frame: [value[0] for value in function(*frame)], frames)
+    return each_stacked(lambda frame: [value[0] for value in function(*frame)], frames)
 
 
-def _each_stacked(function: Callable[[_Item], list[np.ndarray]], items: list[_Item]) -> tuple[np.ndarray, ...]:
-    """Each thread writes its results at once: joining them at the end would take twice the memory, and one thread."""
+def each_stacked(function: Callable[[_Item], list[np.ndarray]], items: Sequence[_Item]) -> tuple[np.ndarray, ...]:
+    """As `stacked`, for a function that returns several arrays.
+
+    Each thread writes its results at once: joining them at the end would take twice the memory, and one thread.
+    """
     results: list[np.ndarray] = []
     lock = Lock()
 
@@ -177,29 +183,5 @@ def _pool(process: int) -> ThreadPoolExecutor:
 @contextmanager
 def one_opencv_thread() -> Iterator[None]:
     """OpenCV uses one thread inside; the number of threads is restored when the last one leaves."""
-    _Entered.enter()
-    try:
+    with _OPENCV_THREADS.changed():
         yield
-    finally:
-        _Entered.leave()
-
-
-class _Entered:
-    """How many are inside `one_opencv_thread`, and the number of threads before."""
-
-    lock, count, threads = Lock(), 0, 0
-
-    @classmethod
-    def enter(cls) -> None:
-        with cls.lock:
-            if not cls.count:
-                cls.threads = cv2.getNumThreads()
-                cv2.setNumThreads(1)
-            cls.count += 1
-
-    @classmethod
-    def leave(cls) -> None:
-        with cls.lock:
-            cls.count -= 1
-            if not cls.count:
-                cv2.setNumThreads(cls.threads)

@@ -12,6 +12,7 @@ from vidinpaint.core.clip import Clip, Colour, PixelFormat
 from vidinpaint.core.errors import ClipError, ImageError
 from vidinpaint.core.numbering import numbers_of
 from vidinpaint.numerics.image_decoding import decode_upright
+from vidinpaint.numerics.threads import each_stacked, few_at_once
 from vidinpaint.video.arrays.reader import frame_range
 from vidinpaint.video.folders.frame_files import frame_files
 from vidinpaint.video.folders.still_header import StillFormat, richest, still_format
@@ -53,8 +54,9 @@ class FolderReader:
 
     def scan(self, side: int = 72) -> Iterator[ScannedFrame]:
         begin, end = frame_range(self.start, self.end, self.info.rate, len(self.files))
-        for index in range(begin, end):
-            yield ScannedFrame.of(index, self._planes(index), self.info.format, side)
+        yield from few_at_once(
+            lambda index: ScannedFrame.of(index, self._planes(index), self.info.format, side), iter(range(begin, end))
+        )
 
     def locate(self, pts: np.ndarray) -> SourceRange:
         numbers = numbers_of([file.stem for file in self.files])
@@ -66,8 +68,7 @@ class FolderReader:
 
     def read(self, pts: np.ndarray, start: int, stop: int) -> Clip:
         window_pts = np.asarray(pts[start:stop], np.int64)
-        frames = [self._reused(index) or self._planes(int(stamp)) for index, stamp in enumerate(window_pts, start)]
-        planes = tuple(np.stack(plane) for plane in zip(*frames))
+        planes = each_stacked(lambda index: self._reused(index) or self._planes(int(pts[index])), range(start, stop))
         self._last = Clip(planes, self.info.format, self.info.colour, window_pts, self.info.time_base, start)
         return self._last
 

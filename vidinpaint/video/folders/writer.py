@@ -10,6 +10,7 @@ import numpy as np
 from vidinpaint.core.clip import Clip
 from vidinpaint.core.errors import OutputError
 from vidinpaint.core.orientation import UPRIGHT, exif_turn, upright_block
+from vidinpaint.numerics.threads import few_at_once
 from vidinpaint.video.arrays.writer import rgb8
 from vidinpaint.video.atomic_output import check_output, publish, temporary_folder
 from vidinpaint.video.containers.muxing_errors import output_errors
@@ -36,13 +37,15 @@ class FolderWriter:
             self._frames.mkdir()
 
     def write(self, index: int, clip: Clip) -> None:
-        turn = self._reader.info.turn  # images have no tag that keeps it
+        def encoded(t: int) -> tuple[bytes, bool]:
+            image = self._reader.info.turn(_bgr(clip.frame(t)))  # images have no tag that keeps the turn
+            return cv2.imencode(".png", np.ascontiguousarray(image))[1].tobytes(), image.ndim == 2
+
         with output_errors(self._output):
-            for t, stamp in enumerate(clip.pts.tolist()):
-                image = np.ascontiguousarray(turn(_bgr(clip.frame(t))))
-                data = cv2.imencode(".png", image)[1].tobytes()
+            for t, (data, grey) in enumerate(few_at_once(encoded, iter(range(len(clip))))):
+                stamp = int(clip.pts[t])
                 if self._sources:
-                    data = self._with_metadata(data, self._sources[stamp], grey=image.ndim == 2)
+                    data = self._with_metadata(data, self._sources[stamp], grey)
                 (self._frames / self._name(clip.first + t, stamp)).write_bytes(data)
 
     def keep(self, index: int, stamp: int) -> None:

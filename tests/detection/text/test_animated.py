@@ -122,6 +122,15 @@ def test_other_text_stays_if_it_was_there_before_comes_later_or_is_to_be_kept(se
     assert not uncovered_letters(second_line, captions, [], lower)
 
 
+def test_a_sign_in_the_next_shot_stays_but_the_next_words_go(search: SingleFrames) -> None:
+    frames, text = clip([None, LINE, LINE, LINE])
+    frames = blend(frames, text_layer("Way out", 120, 116, 2), lambda frame: frame >= 2)
+    assert not uncovered_letters(footage(frames, ((0, 2), (2, 4))), [at_rest(frames, text, 1, 4)], [], search)
+    frames, text = clip([None, LINE, LINE, OTHER])
+    (found,) = uncovered_letters(footage(frames, ((0, 3), (3, 4))), [at_rest(frames, text, 1, 3)], [], search)
+    assert found.frames() == (3, 4)
+
+
 @pytest.mark.parametrize("light", [True, False], ids=["light letters", "dark letters"])
 def test_an_outline_before_ground_of_the_letters_colour_is_no_letter_but_one_that_moves_into_it_is(light: bool) -> None:
     def picture(ground: int, x: int) -> np.ndarray:

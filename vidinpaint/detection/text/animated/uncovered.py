@@ -53,6 +53,7 @@ def _frame_by_frame(
     near = by_time(captions, lambda caption: (caption.line.start - reach, caption.line.stop + reach))
     watches: dict[Caption, _Watch] = {}
     busy: list[Caption] = []
+    cuts = {start for start, _ in footage.shots}
 
     def is_wanted(start: int, stop: int) -> bool:
         return bool(busy or near(start, stop))
@@ -65,6 +66,8 @@ def _frame_by_frame(
         for caption in watched:
             if caption not in watches:
                 watches[caption] = _Watch(caption, grey, covered, caption.line.stop - caption.line.start < reach)
+            elif frame in cuts:
+                watches[caption].begin_shot(grey, covered)
             for found in watches[caption].uncovered(grey, covered, search):
                 if part := search.masked(found, frame, grey):
                     covered[part.box.slices] |= part.mask
@@ -83,6 +86,10 @@ class _Watch:
         self._scene = dilate(self._edges(grey, covered), SHAKE)
         self._beyond = np.ones_like(self._scene)
         self._beyond[around(caption.box, OWN, *grey.shape[::-1]).within(self._seen).slices] = False
+
+    def begin_shot(self, grey: np.ndarray, covered: np.ndarray) -> None:
+        """After a cut the surroundings are another scene; in the caption's own place, words may go on."""
+        np.copyto(self._scene, dilate(self._edges(grey, covered), SHAKE), where=self._beyond)
 
     def uncovered(self, grey: np.ndarray, covered: np.ndarray, search: SingleFrames) -> list[Found]:
         """Text of its style in luma uint8 (H, W) that is not all covered, bool (H, W)."""

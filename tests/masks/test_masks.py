@@ -124,8 +124,8 @@ def test_mask_video_is_matched_by_time_and_read_in_small_pieces(tmp_path: Path, 
 def test_reading_many_masks_shows_progress_once(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("vidinpaint.masks.masks.MANY", COUNT)
     masks, progress = _open(_video_file(tmp_path), video=FakeVideo(_moving())), Mock()
-    masks.measure(progress)
-    masks.measure(progress)
+    masks.measure(progress, "read masks")
+    masks.measure(progress, "read masks")
     progress.begin.assert_called_once_with("read masks", COUNT)
     assert sum(call.args[0] for call in progress.advance.call_args_list) == COUNT
     assert masks.boxes(3) == (Box(3, 10, 8, 10),)

@@ -174,11 +174,11 @@ class Masks:
         """Share of one frame that is masked, 0 to 1."""
         return self._extent(index)[1]
 
-    def measure(self, progress: Progress) -> None:
+    def measure(self, progress: Progress, task: str) -> None:
         """Read all masks for their extents now, if they are so many that it should be shown."""
         unread = {at: one for at, one in enumerate(self._intervals) if one.moving and at not in self._extents_of}
         if (count := sum(one.stop - one.start for one in unread.values())) >= MANY:
-            progress.begin("read masks", count)
+            progress.begin(task, count)
             self._extents_of.update({at: one.scan(progress.advance) for at, one in unread.items()})
 
     def _extent(self, index: int) -> MaskExtent:

@@ -13,6 +13,7 @@ from typing import Protocol
 import numpy as np
 
 from vidinpaint.core.errors import MaskCoverageError
+from vidinpaint.core.progress import report_progress
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Box, Window
 from vidinpaint.flow.downscaling import LARGE_CROPS, LONGEST, downscaling_steps, longest_side
@@ -135,6 +136,7 @@ def make_windows(
         planner.check_known_pixels(start, stop)
         for window in planner.windows(shot, start, stop):
             windows.append(replace(window, index=len(windows)))
+        report_progress(stop / shots[-1][1])
     return tuple(windows)
 
 

@@ -61,7 +61,7 @@ class MeasureFit(Settings):
 
     def __call__(self, reader: Reader, given_masks: Masks, timeline: Timeline, progress: Progress) -> MaskFit:
         for _, masks in given_masks.groups:
-            masks.measure(progress)
+            masks.measure(progress, "read masks")
         reader = deinterlacing(reader, timeline.field_delays, given_masks.read)  # combs would pass for an outline
         return MaskFit.of([self._of_group(reader, timeline, *group) for group in given_masks.groups])
 

@@ -11,12 +11,12 @@ from vidinpaint.core.closed_groups import ClosedGroups
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.machine_memory import free_memory, machine_memory
 from vidinpaint.core.numbering import ranges_in_words, ranges_of
-from vidinpaint.core.progress import Progress
+from vidinpaint.core.progress import Progress, SilentProgress, forward_progress
 from vidinpaint.core.ranges import between, divided
 from vidinpaint.core.settings import Table, setting
 from vidinpaint.core.window import Plan, Window
 from vidinpaint.flow.downscaling import LONGEST, downscaling_steps
-from vidinpaint.masks.masks import Masks
+from vidinpaint.masks.masks import MANY, Masks
 from vidinpaint.planning.copied_frames import frames_without_masks
 from vidinpaint.planning.timeline import Timeline
 from vidinpaint.planning.windows import MaskBoxes, WindowSettings, affordable_memory, make_windows, window_memory
@@ -57,14 +57,17 @@ class MakePlan(WindowSettings):
         mask_boxes  of the masks with their shadows, which the crops must hold. Default: those of the masks
         open_ends   at which shots are divided. Default: none
         """
-        masks.measure(progress)
+        masks.measure(progress, "measure masks")
         fitted = self.fitted()
         notes: tuple[str, ...] = () if fitted == self else (_note(fitted.memory, self.memory),)
         if open_ends and (cuts := open_ends.between(0, len(timeline))):
             timeline, notes = replace(timeline, shots=divided(timeline.shots, cuts)), (*notes, _open_note(cuts))
         if timeline.field_delays is not None:
             notes = (*notes, _FIELDS_NOTE)
-        windows = fitted.windows(reader, masks, mask_boxes, timeline, timeline.shots)
+        shown = progress if mask_boxes and len(timeline) >= MANY else SilentProgress()  # only shadows take long
+        shown.begin("plan", len(timeline))
+        with forward_progress(shown, len(timeline)):
+            windows = fitted.windows(reader, masks, mask_boxes, timeline, timeline.shots)
         if closed_groups is None or not np.array_equal(closed_groups.pts, timeline.pts):
             return Plan(timeline.pts, timeline.time_base, timeline.shots, windows, notes=notes)
         copied = frames_without_masks(closed_groups, masks)

@@ -41,3 +41,8 @@ def test_a_busy_picture_behind_a_cut_does_not_continue_a_faint_thing(seed: int) 
 def test_a_line_ends_at_a_pause_although_the_same_words_follow(pause: range, stop: int) -> None:
     frames = blend(background(20, 1), LINE, lambda frame: frame >= 4 and frame not in pause)
     assert time_of(frames) == (4, stop)
+
+
+def test_a_line_ends_at_a_short_pause_if_only_a_part_of_the_next_one_is_like_it() -> None:
+    frames = blend(background(20, 1), LINE, lambda frame: 4 <= frame < 12)
+    assert time_of(blend(frames, text_layer("Where we", 80, 165, 2), lambda frame: frame >= 14)) == (4, 12)

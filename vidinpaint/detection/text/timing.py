@@ -74,10 +74,17 @@ def _reach(visibility: np.ndarray) -> int:
 
 
 def _before_it_returns(visibility: np.ndarray) -> np.ndarray:
-    """The same words may come again after a pause, as in a song; a flash behind them is shorter than that."""
+    """The same words may come again after a pause, as in a song; a flash behind them is shorter than that.
+
+    What does not come back fully is another line, of which a part looks like a short word.
+    """
     returns = np.flatnonzero((visibility[:-1] < HALF) & (visibility[1:] >= HALF)) + 1
-    after_pause = (frame for frame in returns if frame > OUTER and visibility[frame - OUTER : frame].max() < HALF)
-    return visibility[: next(after_pause, None)]
+
+    def is_another(frame: int) -> bool:
+        has_paused = frame > OUTER and visibility[frame - OUTER : frame].max() < HALF
+        return bool(has_paused or visibility[frame:].max() < FULL)
+
+    return visibility[: next(filter(is_another, returns.tolist()), None)]
 
 
 def visible(look: Look) -> np.ndarray:

@@ -12,7 +12,7 @@ from vidinpaint.detection.area import Area
 from vidinpaint.detection.text.probability_map import Found
 from vidinpaint.detection.text.samples import Track
 from vidinpaint.detection.text.search import find_text
-from vidinpaint.detection.text.short_lines import ShortLines, usual_place
+from vidinpaint.detection.text.short_lines import ShortLines, gaps, usual_place
 from vidinpaint.masks.sources.text import Text
 
 CLIP = footage(background(2, 0))
@@ -41,7 +41,12 @@ def test_the_usual_place(lines: list[Track], place: Box | None) -> None:
 
 def test_only_frames_without_a_line_there_are_looked_at() -> None:
     lines = [replace(line(148), first=10, last=20), replace(line(20), first=30, last=30)]
-    assert list(ShortLines(lambda _: [], PLACE).gaps([0, 10, 20, 30], lines)) == [0, 30]
+    assert list(gaps([0, 10, 20, 30], lines, CLIP)) == [(0, PLACE), (30, PLACE)]
+
+
+def test_the_next_row_is_looked_at_while_the_usual_one_has_a_line() -> None:
+    lines = [replace(line(148), first=10, last=20), replace(line(126), first=20, last=20)]
+    assert list(gaps([0, 10, 20], lines, CLIP)) == [(0, PLACE), (10, replace(PLACE, y=126))]
 
 
 def test_a_word_that_whole_frames_hide_is_masked() -> None:
@@ -58,8 +63,9 @@ def test_a_word_that_whole_frames_hide_is_masked() -> None:
     assert left(text, found) < 0.02
 
 
-def test_dots_are_read_where_the_detector_finds_nothing() -> None:
-    short, ground = ShortLines(lambda _: [], PLACE), background(1, 0)
-    (dots,) = short.lines(blend(ground, text_layer("I...", 151, 165, 1), lambda _: 1)[0])
-    assert dots.box == PLACE
-    assert not short.lines(ground[0])
+@pytest.mark.parametrize("text", ["I...", "it.", "A"])
+def test_what_the_detector_does_not_find_is_read(text: str) -> None:
+    short, ground = ShortLines(lambda _: []), background(1, 0)
+    (found,) = short.lines(blend(ground, text_layer(text, 151, 165, 1), lambda _: 1)[0], PLACE)
+    assert found.box == PLACE
+    assert not short.lines(ground[0], PLACE)

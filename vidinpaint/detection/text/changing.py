@@ -75,7 +75,7 @@ class TextInMask:
             [
                 (character.lower(), line.x + column)
                 for line in lines
-                for character, column in reader.characters(picture[line.slices])
+                for character, column, _ in reader.characters(picture[line.slices])
                 if character.isalnum()
             ]
             for picture, lines in zip(self._pictures, self.lines)

@@ -6,6 +6,7 @@ It reads English, digits and Chinese.
 from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
+from typing import NamedTuple
 
 import cv2
 import numpy as np
@@ -53,6 +54,14 @@ def read_lines(footage: Footage, found: Sequence[Detection]) -> list[Detection]:
     return read
 
 
+class Character(NamedTuple):
+    """column: one of the picture that lies within it; probability: 0 to 1, as the recogniser sees it."""
+
+    sign: str
+    column: int
+    probability: float
+
+
 class LineReader:
     """The recogniser of a file in ONNX format. Raises WeightsError for another one."""
 
@@ -63,17 +72,21 @@ class LineReader:
 
     def text(self, picture: np.ndarray) -> str:
         """The text of one line, uint8 (h, w, 3) RGB; empty where there is none."""
-        return "".join(character for character, _ in self.characters(picture)).strip()
+        return "".join(character.sign for character in self.characters(picture)).strip()
 
-    def characters(self, picture: np.ndarray) -> list[tuple[str, int]]:
-        """The same one by one, each with a column of the picture that lies within it."""
+    def characters(self, picture: np.ndarray) -> list[Character]:
+        """The same one by one."""
         width = max(1, round(picture.shape[1] * HEIGHT / picture.shape[0]))
         line = np.zeros((HEIGHT, -(-width // STEP) * STEP, 3), np.float32)
         line[:, :width] = cv2.resize(picture, (width, HEIGHT))[..., ::-1] / np.float32(127.5) - 1
-        classes = self._network(line)[0].argmax(1)
+        probabilities = self._network(line)[0]
+        classes = probabilities.argmax(1)
         firsts = np.flatnonzero((classes != BLANK) & (np.diff(classes, prepend=BLANK) != 0))
         columns = (firsts + 0.5) * COLUMNS * picture.shape[1] / width
-        return [(self._characters[number], int(column)) for number, column in zip(classes[firsts], columns)]
+        return [
+            Character(self._characters[classes[first]], int(column), float(probabilities[first].max()))
+            for first, column in zip(firsts, columns)
+        ]
 
 
 def _part(picture: np.ndarray, box: Box) -> np.ndarray:

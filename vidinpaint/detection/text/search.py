@@ -44,7 +44,7 @@ from vidinpaint.detection.text.probability_map import FindLines, Found, level_li
 from vidinpaint.detection.text.reading import read_lines
 from vidinpaint.detection.text.samples import Track, sampled
 from vidinpaint.detection.text.shade import shade_of
-from vidinpaint.detection.text.short_lines import ShortLines, usual_place
+from vidinpaint.detection.text.short_lines import ShortLines, gaps
 from vidinpaint.detection.text.slanted.find import views_of
 from vidinpaint.detection.text.slanted.stays import Stay, stays_among
 from vidinpaint.detection.text.slanted.view import View
@@ -222,10 +222,9 @@ def _follow(
         footage.progress(frame - previous)
     for frame in sorted(hiding_words(linker.finish(len(footage)))):
         lines[frame] = list(filter(counts, find(read(frame))))
-    if place := usual_place(tracks := linked(), footage):
-        short = ShortLines(find, place)
-        for frame in short.gaps(frames, tracks):
-            lines[frame] += filter(counts, short.lines(read(frame)))
+    short = ShortLines(find)
+    for frame, place in gaps(frames, linked(), footage):
+        lines[frame] += filter(counts, short.lines(read(frame), place))
     looked: set[int] = set()
     for _ in range(ROUNDS):
         places = {frame: word for frame, word in overlooked(linked()) if frame in lines and frame not in looked}

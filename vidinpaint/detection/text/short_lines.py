@@ -1,7 +1,7 @@
 """`ShortLines`: subtitles of a word or two, which the detector overlooks in a whole frame.
 
-The other lines tell where subtitles are, and how high; in that place alone it hardly overlooks any. "I..." is too thin
-even there, but its dots can be read.
+The other lines tell where subtitles are, and how high; in that place alone it overlooks fewer. "I..." or "it." are too
+thin even there, but they can be read.
 """
 
 from collections.abc import Iterator
@@ -25,6 +25,10 @@ from vidinpaint.weights.catalogue import find as find_weights
 CLOSE = 1.0, 0.25  # heights of a line beside its middle square, and above and below it, that are looked at
 HEIGHT = 21  # pixels of a line in what the detector gets, which doubles them
 DOTS = "..", "…"
+ONE, SEVERAL = 0.95, 0.55
+"""Mean probability from which so many characters are text. Of 3700 squares of real clips, 564 were read as something;
+those that reach it showed writing."""
+NEXT_ROW = 0.5, 1.6  # heights of a line between the middles of two rows
 
 
 def usual_place(tracks: list[Track], footage: Footage) -> Box | None:
@@ -41,29 +45,45 @@ def usual_place(tracks: list[Track], footage: Footage) -> Box | None:
     return place if is_inside and (len(usual) > 1 or is_placed(place, footage)) else None
 
 
+def gaps(frames: list[int], tracks: list[Track], footage: Footage) -> Iterator[tuple[int, Box]]:
+    """Frames with a place at which they have no line: the `usual_place` or, if one is there, that in the next row."""
+    first = usual_place(tracks, footage)
+    if first is None:
+        return
+    second = usual_place([track for track in tracks if _is_in_next_row(track.box, first)], footage)
+    during = by_time(tracks, Track.frames)
+    for frame in frames:
+        boxes = [track.box for track in during(frame, frame + 1)]
+        free = (place for place in (first, second) if place and not any(same_middle(box, place) for box in boxes))
+        if place := next(free, None):
+            yield frame, place
+
+
+def _is_in_next_row(line: Box, place: Box) -> bool:
+    apart = abs(line.y + line.height / 2 - place.y - place.height / 2)
+    return NEXT_ROW[0] < apart / place.height < NEXT_ROW[1]
+
+
 @dataclass(frozen=True)
 class ShortLines:
-    """place: see `usual_place`."""
+    """Looks closely at one place of a picture."""
 
     find: FindLines
-    place: Box
 
-    def gaps(self, frames: list[int], tracks: list[Track]) -> Iterator[int]:
-        """Those of the frames in which no line is at the place."""
-        there = by_time([track for track in tracks if same_middle(track.box, self.place)], Track.frames)
-        return (frame for frame in frames if not there(frame, frame + 1))
-
-    def lines(self, picture: np.ndarray) -> list[Found]:
-        """What is at the place in a picture uint8 (H, W, 3) RGB."""
-        near, scale = around(self.place, CLOSE, *picture.shape[1::-1]), HEIGHT / self.place.height
+    def lines(self, picture: np.ndarray, place: Box) -> list[Found]:
+        """What a picture uint8 (H, W, 3) RGB has at a place, see `gaps`."""
+        near, scale = around(place, CLOSE, *picture.shape[1::-1]), HEIGHT / place.height
         small = cv2.resize(picture[near.slices], None, fx=scale, fy=scale, interpolation=cv2.INTER_AREA)
         found = (line.scaled(1 / scale, near.width, near.height).moved(near.x, near.y) for line in self.find(small))
-        return [line for line in found if same_middle(line.box, self.place)] or self._dots(picture)
+        return [line for line in found if same_middle(line.box, place)] or self._read(picture, place)
 
-    def _dots(self, picture: np.ndarray) -> list[Found]:
-        margin = self.place.height // 10
-        text = self._reader.text(picture[self.place.slices][margin : self.place.height - margin])
-        return [Found(self.place, SURE)] if any(dots in text for dots in DOTS) else []
+    def _read(self, picture: np.ndarray, place: Box) -> list[Found]:
+        margin = place.height // 10
+        read = self._reader.characters(picture[place.slices][margin : place.height - margin])
+        text = "".join(character.sign for character in read).strip()
+        least = ONE if len(text) == 1 else SEVERAL
+        is_sure = bool(text) and np.mean([character.probability for character in read]) >= least
+        return [Found(place, SURE)] if is_sure or any(dots in text for dots in DOTS) else []
 
     @cached_property
     def _reader(self) -> LineReader:

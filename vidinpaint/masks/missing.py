@@ -20,7 +20,7 @@ from vidinpaint.tracking.view import View, surroundings
 
 LONGEST = 12  # frames in a row
 MANY = 2  # gaps in a shot, from which on masks are missing at its ends, too, and not left out on purpose
-RESTING = 6  # frames with the same mask, which no program that follows an object makes; masks may be held for fewer
+RESTING = 6  # frames with the same mask, which no program that follows an object makes unless it holds them so long
 LIKE, UNLIKE = -0.3, -0.6  # likeness of what is the object, and of what is not, even where one mask is carried to
 RECOGNISED = 0.97  # share of the masks beside a gap that must be like the object
 DOUBTS = (2, 3, 5, 8, 12)  # pixels of the small pictures by which a mask is widened where it is in doubt

@@ -27,7 +27,7 @@ HEIGHT = 21  # pixels of a line in what the detector gets, which doubles them
 DOTS = "..", "…"
 ONE, SEVERAL = 0.95, 0.55
 """Mean probability from which so many characters are text. Of 3700 squares of real clips, 564 were read as something;
-those that reach it showed writing."""
+six reach it, five of them in clips with a written mark."""
 NEXT_ROW = 0.5, 1.6  # heights of a line between the middles of two rows
 
 

@@ -1,12 +1,14 @@
 """Feature networks: their responses, and their messages when weights are missing."""
 
+from collections.abc import Callable
 from pathlib import Path
 
 import pytest
 import torch
+from safetensors.torch import save_file
 from torchvision.models.vgg import cfgs, make_layers
 
-from vidinpaint.core.errors import SettingError
+from vidinpaint.core.errors import SettingError, WeightsError
 from vidinpaint.training.features.derivative_bank import DerivativeBank, derivatives
 from vidinpaint.training.features.feature_network import feature_network
 
@@ -35,26 +37,26 @@ def test_vgg_is_never_random(tmp_path: Path) -> None:
     with pytest.raises(SettingError, match=r"no file .*nowhere.*derivatives"):
         feature_network(f"vgg16:{tmp_path}/nowhere.pth")
     (tmp_path / "broken.pth").write_bytes(b"no zip")
-    with pytest.raises(SettingError, match="cannot be read"):
+    with pytest.raises(WeightsError, match="broken"):
         feature_network(f"vgg16:{tmp_path}/broken.pth")
     torch.save({"features.0.weight": torch.zeros(1)}, tmp_path / "other.pth")
-    with pytest.raises(SettingError, match=r"features\.0\.weight"):
+    with pytest.raises(WeightsError, match="other"):
         feature_network(f"vgg16:{tmp_path}/other.pth")
     with pytest.raises(SettingError, match="Choose one of: derivatives"):
         feature_network("resnet")
 
 
-def test_vgg_gives_the_maps_of_torchvisions(tmp_path: Path) -> None:
+@pytest.mark.parametrize(("name", "save"), [("vgg.pth", torch.save), ("model.safetensors", save_file)])
+def test_vgg_gives_the_maps_of_torchvisions(tmp_path: Path, name: str, save: Callable[..., None]) -> None:
     torch.manual_seed(0)
-    original = make_layers(cfgs["D"])[:17].eval()  # VGG16's, without the large layers behind them
-    state = {f"features.{name}": value for name, value in original.state_dict().items()}
-    torch.save(state, tmp_path / "vgg.pth")
-    network = feature_network(f"vgg16:{tmp_path}/vgg.pth")
+    original = make_layers(cfgs["D"]).eval()  # VGG16's, without the large layers behind them
+    save(original.state_dict(prefix="features."), tmp_path / name)
+    network = feature_network(f"vgg16:{tmp_path / name}")
     picture = torch.rand(1, 3, 32, 32)
     maps = network(picture * 2 - 1)
     assert [tuple(one.shape[1:]) for one in maps] == [(64, 16, 16), (128, 8, 8), (256, 4, 4)]
     mean, spread = torch.tensor([0.485, 0.456, 0.406]), torch.tensor([0.229, 0.224, 0.225])
-    expected = original((picture - mean[:, None, None]) / spread[:, None, None])
+    expected = original[:17]((picture - mean[:, None, None]) / spread[:, None, None])
     assert torch.allclose(maps[-1], expected, atol=1e-5)
     assert not any(value.requires_grad for value in network.parameters())
 

@@ -15,6 +15,7 @@ from vidinpaint.inpainters.exemplar.plain_bars import continue_bars
 from vidinpaint.inpainters.interface import ImageInpainter, VideoInpainter, inpaint_array
 from vidinpaint.inpainters.pde.coherence import Coherence
 from vidinpaint.inpainters.pde.harmonic import Harmonic
+from vidinpaint.weights.running import hardware_for
 
 Options = Mapping[str, Mapping[str, Any]]
 
@@ -31,9 +32,19 @@ class UsesInpainters(Settings):
             build_inpainter(name, self.options)
 
     def check_available(self) -> None:
-        """See `Graph.check_available`: the inpainters that its settings `method` and `..._method` name."""
-        for name in (getattr(self, one.name) for one in fields(self) if one.name.endswith("method")):
-            build_inpainter(name, self.options).check_available()
+        """See `Graph.check_available`."""
+        for inpainter in self._chosen():
+            inpainter.check_available()
+
+    @property
+    def needs(self) -> str:
+        """See `Graph.needs`."""
+        return hardware_for(*self._chosen())
+
+    def _chosen(self) -> list[ImageInpainter | VideoInpainter]:
+        """The inpainters that its settings `method` and `..._method` name."""
+        chosen = (getattr(self, one.name) for one in fields(self) if one.name.endswith("method"))
+        return [build_inpainter(name, self.options) for name in chosen]
 
     def method_classes(self) -> dict[str, type]:
         """Every inpainter that can be chosen, by the name under which `options` may hold its settings."""

@@ -52,6 +52,11 @@ def device_named(name: str) -> "torch.device":
     return device
 
 
+def hardware_for(*methods: object) -> str:
+    """What a stage with these methods `needs` (see `Graph.needs`): "gpu" if the `device` of one names a GPU, or ""."""
+    return "gpu" if any(str(getattr(method, "device", "")).startswith("cuda") for method in methods) else ""
+
+
 def loaded_network(path: Path, kinds: tuple[str, ...], device: "torch.device") -> Any:
     """A network of one of these kinds on a device, which stays in memory; see `loading.load_network`."""
     return _loaded_network(path, path.stat().st_mtime_ns if path.exists() else 0, kinds, str(device))

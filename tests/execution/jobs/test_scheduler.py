@@ -189,6 +189,10 @@ def test_only_windows_that_need_a_gpu_go_to_its_workers() -> None:
     assert len(pool.done) == 6 + 14
 
 
+def test_without_workers_for_gpus_the_others_compute_such_windows() -> None:
+    assert statuses(Scheduler(FakePool(inpainting), {"cpu": 2}).run([job("learned", 6, GPU)])) == ["done"]
+
+
 def test_workers_that_never_start_are_an_error() -> None:
     class NeverStarts(FakePool):
         def events(self, timeout: float) -> list[Any]:

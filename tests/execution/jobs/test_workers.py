@@ -72,6 +72,12 @@ def test_there_are_no_more_workers_than_fit_into_memory(megabytes: float, expect
         assert workers == {"cpu": expected}
 
 
+def test_processes_share_the_gpu_of_their_machine() -> None:
+    job = Job("clip.mp4", (), "out.mp4", "", needs=frozenset({"gpu"}))
+    with open_pool(WorkerOptions("processes", 1), [job]) as (_, workers):
+        assert workers == {"cpu": 1}
+
+
 def test_there_are_no_more_processes_than_cores() -> None:
     with open_pool(WorkerOptions(workers=2 * machine_cores()), []) as (_, workers):
         assert workers == {"cpu": machine_cores()}

@@ -7,7 +7,6 @@ from typing import Any
 import pytest
 
 from tests.interruptible import posix_only
-from vidinpaint.core.errors import SettingError
 from vidinpaint.execution.runners.process_pool import ProcessPool
 from vidinpaint.execution.runners.worker_pool import Event, Ready, Reply, WorkerDied
 
@@ -66,8 +65,3 @@ def test_the_life_of_workers() -> None:
         pool.close()
     with pytest.raises(ProcessLookupError):
         os.kill(reply.value, 0)
-
-
-def test_processes_refuse_gpu_workers() -> None:
-    with pytest.raises(SettingError, match="--runner ray"):
-        ProcessPool(HERE + "make_reporter").start("gpu")

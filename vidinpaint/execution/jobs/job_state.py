@@ -17,6 +17,7 @@ class JobState:
     """One job.
 
     number        index of the job in the list
+    kind          of the workers that compute its windows
     pending       windows that are not assigned to a worker
     running       windows that are assigned to one, or wait to be computed alone
     attempts      number of failed attempts, by kind of task and window
@@ -27,6 +28,7 @@ class JobState:
 
     number: int
     job: Job
+    kind: str
     status: Literal["waiting", "planning", "inpainting", "finishing", "done", "failed"] = "waiting"
     pending: PendingWindows = field(default_factory=PendingWindows)
     running: set[int] = field(default_factory=set)
@@ -39,11 +41,6 @@ class JobState:
     @property
     def over(self) -> bool:
         return self.status in ("done", "failed")
-
-    @property
-    def kind(self) -> str:
-        """The kind of worker that computes the windows of this job."""
-        return "gpu" if "gpu" in self.job.needs else "cpu"
 
 
 @dataclass

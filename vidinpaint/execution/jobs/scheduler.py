@@ -30,8 +30,8 @@ postponed (until nothing else is left to do, because it ran out of memory)."""
 class Scheduler:
     """Runs a list of jobs; see above.
 
-    workers   number of workers by kind: {"cpu": 4, "gpu": 1}; windows of jobs that need a GPU go to "gpu" workers, all
-              other tasks to "cpu" workers
+    workers   number of workers by kind: {"cpu": 4, "gpu": 1}; windows of jobs that need a GPU go to "gpu" workers if
+              there are any, all other tasks to "cpu" workers
     stall     seconds without an answer after which a worker is replaced
     attempts  number of attempts per task
     """
@@ -54,7 +54,7 @@ class Scheduler:
 
     def run(self, jobs: Sequence[Job]) -> list[JobState]:
         """Run all jobs; returns their states, done or failed. Raises `WorkerError` if no worker starts."""
-        self._queue = WorkQueue(jobs)
+        self._queue = WorkQueue(jobs, "gpu" in self._worker_counts)
         for kind, count in self._worker_counts.items():
             for _ in range(count if jobs else 0):
                 self._start(kind)

@@ -31,8 +31,9 @@ MAX_COMPARED = 64  # jobs among which the one with the fewest workers is chosen
 class WorkQueue:
     """All jobs, and their tasks that are not assigned to a worker; windows are given by their indices in the plan."""
 
-    def __init__(self, jobs: Sequence[Job]) -> None:
-        self.states = [JobState(number, job) for number, job in enumerate(jobs)]
+    def __init__(self, jobs: Sequence[Job], has_gpu_workers: bool = False) -> None:
+        kinds = ("gpu" if has_gpu_workers and "gpu" in job.needs else "cpu" for job in jobs)
+        self.states = [JobState(number, job, kind) for number, (job, kind) in enumerate(zip(jobs, kinds))]
         self._next = 0  # number of the first job that is not started
         self._active: dict[int, JobState] = {}
         self._open: dict[int, JobState] = {}  # active jobs with pending windows

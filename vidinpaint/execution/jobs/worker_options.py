@@ -73,11 +73,11 @@ def open_pool(
         workers = {"cpu": options.workers or _affordable(available, jobs)}
         if options.runner == "processes":  # more would take turns on the cores, and each needs seconds to start
             workers["cpu"] = min(workers["cpu"], machine_cores())
-        if "gpu" in needs:
+        elif "gpu" in needs:  # processes share the GPU of their machine, as threads do
             workers["gpu"] = int(available.get("GPU", 0) / options.gpus_per_worker)
             if not workers["gpu"]:
                 actual = f"{available.get('GPU', 0):g} GPUs with {options.gpus_per_worker:g} per worker"
-                raise SettingError("a GPU for stages that need one", actual, "Use --runner ray on a cluster with GPUs.")
+                raise SettingError("a GPU for stages that need one", actual, "Use a cluster with GPUs, or device=cpu.")
         yield pool, workers
     finally:
         pool.close()

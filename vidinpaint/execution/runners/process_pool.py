@@ -9,7 +9,6 @@ from multiprocessing.connection import Connection, wait
 from multiprocessing.process import BaseProcess
 from typing import Any
 
-from vidinpaint.core.errors import SettingError
 from vidinpaint.execution.runners.thread_counts import set_thread_counts
 from vidinpaint.execution.runners.worker_pool import Event, Ready, Reply, WorkerDied, WorkerFactory, make_callable
 
@@ -30,8 +29,6 @@ class ProcessPool:
     _started: int = 0
 
     def start(self, kind: str) -> int:
-        if kind != "cpu":
-            raise SettingError("stages that need no GPU", f"stages that need {kind!r}", "Use --runner ray for them.")
         context = multiprocessing.get_context("spawn")  # threads of codecs do not survive a fork
         pipe, worker_pipe = context.Pipe()
         process = context.Process(target=_serve, args=(worker_pipe, self.factory, self.threads), daemon=True)

@@ -1,12 +1,16 @@
 """Grey mask videos are read by their luma alone, coloured ones are not."""
 
+from fractions import Fraction
 from pathlib import Path
+from unittest.mock import Mock, call
 
 import av
 import numpy as np
 import pytest
 
+from vidinpaint.core.progress import MANY
 from vidinpaint.video.mask_video import MaskVideo
+from vidinpaint.video.mask_writer import write_mask_video
 
 RAMP = np.tile(np.arange(256, dtype=np.uint8), (16, 1))
 
@@ -28,3 +32,12 @@ def test_grey_levels_come_back(tmp_path: Path, pixel_format: str) -> None:
 
 def test_blue_is_not_taken_for_its_dark_luma(tmp_path: Path) -> None:
     assert read_back(np.full((16, 16, 3), (0, 0, 255), np.uint8), "yuv420p", tmp_path)[..., 2].min() > 240
+
+
+@pytest.mark.parametrize(("count", "shown"), [(3, 0), (MANY, MANY)])
+def test_the_scan_of_a_long_one_shows_progress(tmp_path: Path, count: int, shown: int) -> None:
+    progress = Mock()
+    write_mask_video(tmp_path / "mask.mkv", np.ones((count, 16, 16), bool), np.arange(count), Fraction(1, 25))
+    assert len(MaskVideo(tmp_path / "mask.mkv", progress).times) == count
+    assert progress.advance.call_count == shown
+    assert progress.begin.call_args == (call("scan masks", count) if shown else None)

@@ -13,6 +13,8 @@ from typing import Protocol
 
 from tqdm import tqdm
 
+MANY = 250  # masks that take long enough to read for a progress bar
+
 
 class Progress(Protocol):
     """Displays the progress of one task after the other."""

@@ -13,7 +13,7 @@ import numpy as np
 
 from vidinpaint.core.errors import MaskError
 from vidinpaint.core.orientation import UPRIGHT, Turn
-from vidinpaint.core.progress import Progress
+from vidinpaint.core.progress import MANY, Progress
 from vidinpaint.core.window import Box
 from vidinpaint.detection.detection import Detections
 from vidinpaint.masks.groups import Origin, mask_groups
@@ -27,7 +27,6 @@ from vidinpaint.masks.specs import KINDS, MaskSpec
 log = logging.getLogger(__name__)
 
 MAX_SHARE = 0.5  # of the picture: masks that cover more may be negatives, and are noted
-MANY = 250  # masks that take long enough to read for a progress bar
 
 
 class Masks:

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 from typing import ClassVar
 
@@ -9,6 +10,7 @@ import numpy as np
 
 from vidinpaint.core.errors import MaskError
 from vidinpaint.core.graph import Phase
+from vidinpaint.core.progress import Progress
 from vidinpaint.core.settings import Settings, setting
 from vidinpaint.core.window import Window
 from vidinpaint.detection.detection import Detections
@@ -33,7 +35,12 @@ class OpenMasks(Settings):
     phase: ClassVar[Phase] = "plan"
 
     def __call__(
-        self, reader: Reader, mask_specs: Sequence[MaskSpec], timeline: Timeline, detections: Detections
+        self,
+        reader: Reader,
+        mask_specs: Sequence[MaskSpec],
+        timeline: Timeline,
+        detections: Detections,
+        progress: Progress | None = None,
     ) -> Masks:
         info, place = reader.info, reader.locate(timeline.pts)
         _check_no_frame(mask_specs, getattr(reader, "files", ()))
@@ -41,7 +48,7 @@ class OpenMasks(Settings):
         return open_masks(
             mask_specs, *info.shown_size, timeline.pts, timeline.time_base,
             turn=info.turn, pixel_aspect=info.shown_aspect,
-            grow=self.grow, resize=self.resize, read_video=MaskVideo,
+            grow=self.grow, resize=self.resize, read_video=partial(MaskVideo, progress=progress),
             read_frames=ClipFrames(reader, timeline.pts), zero=place.zero, origin=place.origin, before=place.before,
             total=place.total, numbers=place.numbers, detections=detections,
         )  # fmt: skip

@@ -8,6 +8,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.core.clip import Clip
+from vidinpaint.core.progress import MANY, Progress, SilentProgress
 from vidinpaint.core.window import Box
 from vidinpaint.video.arrays.writer import rgb8
 from vidinpaint.video.pixels.colour import luma_from_planes
@@ -17,11 +18,14 @@ from vidinpaint.video.readers import Reader, open_reader
 class MaskVideo:
     """A video as upright frames, as `vidinpaint.masks.sources.interface.MaskVideo` requires. Raises `ClipError`."""
 
-    def __init__(self, path: Path) -> None:
+    def __init__(self, path: Path, progress: Progress | None = None) -> None:
+        """progress: shows the scan of a long video. Default: nothing does."""
         self._reader = open_reader(path)
         self._lock = Lock()  # one thread reads windows ahead while others read the masks of reference frames
-        base = self._reader.info.time_base
-        self._pts = np.array([scanned.pts for scanned in self._reader.scan()], np.int64)
+        base, count = self._reader.info.time_base, len(self._reader.stamps())
+        progress = progress if progress and count >= MANY else SilentProgress()
+        progress.begin("scan masks", count)
+        self._pts = np.fromiter(_scanned_stamps(self._reader, progress), np.int64)
         self.times = [(int(pts) - int(self._pts[0])) * base for pts in self._pts]
         """Presentation time of each frame, in seconds after the first."""
 
@@ -35,6 +39,12 @@ class MaskVideo:
             if clip.format.alpha:
                 image = np.dstack([image, _eight_bit(frame.planes[-1][0], clip.format.bits)])
             yield np.ascontiguousarray(self._reader.info.turn(image))
+
+
+def _scanned_stamps(reader: Reader, progress: Progress) -> Iterator[int]:
+    for scanned in reader.scan():
+        progress.advance(1)
+        yield scanned.pts
 
 
 def _is_grey(clip: Clip) -> bool:

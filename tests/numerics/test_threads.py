@@ -11,7 +11,7 @@ from concurrent.futures import ThreadPoolExecutor
 import numpy as np
 import pytest
 
-from vidinpaint.numerics.threads import FEW, _submitted, few_at_once, frame_by_frame, made_ahead
+from vidinpaint.numerics.threads import FEW, _submitted, few_at_once, frame_by_frame, made_ahead, shared_out
 
 
 def test_frame_by_frame_equals_one_call() -> None:
@@ -92,3 +92,23 @@ def test_work_that_no_thread_has_begun_keeps_no_array_alive(monkeypatch: pytest.
         release.set()
     assert was_cancelled
     assert is_freed
+
+
+@pytest.mark.parametrize("late", [0, 1])
+def test_the_error_of_the_first_item_is_raised_whichever_thread_has_it(late: int) -> None:
+    """The calling thread takes item 0. If that passes, it goes on to item 2, while another one is still at item 1."""
+    begun, failed = threading.Event(), threading.Event()
+
+    def work(number: int) -> None:
+        if number == 1:
+            begun.set()
+        begun.wait(2)
+        if number == late:
+            failed.wait(2)
+        elif number > late:
+            failed.set()
+        if number >= late:
+            raise ValueError(f"item {number}")
+
+    with pytest.raises(ValueError, match=f"item {late}"):
+        shared_out(work, range(3))

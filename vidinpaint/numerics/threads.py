@@ -32,7 +32,7 @@ _OPENCV_THREADS = SharedOption(cv2.getNumThreads, cv2.setNumThreads, 1)
 
 
 def in_threads(function: Callable[[_Item], _Result], items: Iterable[_Item]) -> list[_Result]:
-    """What the function returns for each item, in order; an exception of any call is raised here.
+    """What the function returns for each item, in order; the exception of the first item that fails is raised here.
 
     The calls run on as many threads as `numba.get_num_threads()` says, with one OpenCV thread each; they should spend
     their time without the interpreter.
@@ -134,15 +134,17 @@ def shared_out(function: Callable[[_Item], _Result], items: Iterable[_Item]) -> 
     numbered = list(enumerate(items))
     waiting = iter(numbered)  # all threads take the next item from it
     results: dict[int, _Result] = {}
+    errors: dict[int, Exception] = {}
 
     def work() -> None:
         try:
             for number, item in waiting:
                 results[number] = function(item)
-        except BaseException:
+        except Exception as error:
+            errors[number] = error
+        finally:
             for _ in waiting:  # so that the others stop, too
                 pass
-            raise
 
     def help_out() -> None:
         numba.set_num_threads(threads)  # each thread has its own limit, which nested calls go by
@@ -157,6 +159,11 @@ def shared_out(function: Callable[[_Item], _Result], items: Iterable[_Item]) -> 
         wait(begun)
     for helper in begun:
         helper.result()
+    try:
+        if errors:
+            raise errors[min(errors)]
+    finally:
+        errors.clear()  # in a cycle with this frame, they would keep the arrays of a window that ran out of memory
     return [results[number] for number in range(count)]
 
 

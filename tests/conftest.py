@@ -1,4 +1,4 @@
-"""Few threads in every process of the tests, and fixtures for several folders of them."""
+"""Few threads and no GPU in every process of the tests, and fixtures for several folders of them."""
 
 import os
 import sys
@@ -16,6 +16,7 @@ two threads, so that a result that depends on their number is found on any machi
 for _name, _count in THREADS.items():
     os.environ.setdefault(_name, _count)
 os.environ.setdefault("OMP_WAIT_POLICY", "passive")  # idle threads sleep and leave their core to the other processes
+os.environ["CUDA_VISIBLE_DEVICES"] = ""  # `device=auto` would take a GPU, and tests give networks tensors of their own
 
 
 @pytest.fixture(autouse=True)

@@ -245,6 +245,7 @@ def make_fake() -> Any:
 
 def test_windows_that_need_a_gpu_get_one(monkeypatch: pytest.MonkeyPatch) -> None:
     """A fake GPU: Ray does not check the number that it is given."""
+    monkeypatch.delenv("CUDA_VISIBLE_DEVICES")
     monkeypatch.setattr(
         "vidinpaint.execution.jobs.worker_options._own_cores", lambda *_: {"num_cpus": 3, "num_gpus": 1}
     )

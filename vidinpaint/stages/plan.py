@@ -11,12 +11,12 @@ from vidinpaint.core.closed_groups import ClosedGroups
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.machine_memory import free_memory, machine_memory
 from vidinpaint.core.numbering import ranges_in_words, ranges_of
-from vidinpaint.core.progress import Progress, SilentProgress, forward_progress
+from vidinpaint.core.progress import MANY, Progress, SilentProgress, forward_progress
 from vidinpaint.core.ranges import between, divided
 from vidinpaint.core.settings import Table, setting
 from vidinpaint.core.window import Plan, Window
 from vidinpaint.flow.downscaling import LONGEST, downscaling_steps
-from vidinpaint.masks.masks import MANY, Masks
+from vidinpaint.masks.masks import Masks
 from vidinpaint.planning.copied_frames import frames_without_masks
 from vidinpaint.planning.timeline import Timeline
 from vidinpaint.planning.windows import MaskBoxes, WindowSettings, affordable_memory, make_windows, window_memory

@@ -28,3 +28,9 @@ def test_start_codes_of_three_bytes_and_zeros_between_units() -> None:
 def test_no_start_code_lies_in_a_unit(content: bytes, written: bytes) -> None:
     assert escaped(content) == written
     assert unescaped(written) == content
+
+
+def test_a_long_hole_of_zeros_stays_in_its_unit() -> None:
+    """A regular expression would take hours for it."""
+    damaged = b"\x65" + bytes(5_000_000) + b"\x80"
+    assert [*split_units(b"\0\0\0\1" + damaged + b"\0\0\0\0\1\x41\0", 0)] == [damaged, b"\x41"]

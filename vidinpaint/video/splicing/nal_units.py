@@ -9,7 +9,6 @@ from collections.abc import Iterable, Iterator
 WHOLE = -1
 """Instead of the size of the lengths: packets are not divided."""
 _START_CODE = b"\0\0\0\1"
-_ANY_START_CODE = re.compile(rb"\x00*\x00\x00\x01")
 _EMULATED = re.compile(rb"\x00\x00\x03")
 _MUST_BE_ESCAPED = re.compile(rb"\x00\x00(?=[\x00-\x03])")
 
@@ -20,7 +19,7 @@ def split_units(data: bytes, length_size: int) -> Iterator[bytes]:
         yield data
         return
     if not length_size:
-        yield from filter(None, _ANY_START_CODE.split(data))
+        yield from filter(None, (unit.rstrip(b"\0") for unit in data.split(b"\0\0\1")))  # none ends in a zero
         return
     position = 0
     while position + length_size < len(data):

@@ -31,6 +31,7 @@ from vidinpaint.video.containers.languages import with_known_language
 from vidinpaint.video.containers.muxing_errors import output_errors
 from vidinpaint.video.containers.opacity import TAG, has_opacity
 from vidinpaint.video.containers.segments import index_segments, open_packets, timed_packets
+from vidinpaint.video.containers.sei_messages import with_messages
 from vidinpaint.video.containers.stream_header import KEPT, side_data_boxes, with_boxes
 from vidinpaint.video.containers.text_subtitles import add_text, text_codec, with_converted
 from vidinpaint.video.containers.timecode import time_code_offset, with_moved_code
@@ -126,7 +127,8 @@ def mux(
         if _has_opacity(segments[0]):
             stream.metadata[TAG] = "1"
         _set_tag(stream, final)
-        return stream, timed_packets(segments, index, info.time_base, step, shift)
+        packets = timed_packets(segments, index, info.time_base, step, shift)
+        return stream, with_messages(packets, stream.codec_context.codec.canonical_name, 0, source, shift)
 
     return _write(_Target(output, Path(final), info.time_base, source, span), add_video)
 

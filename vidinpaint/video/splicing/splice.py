@@ -9,6 +9,7 @@ import numpy as np
 
 from vidinpaint.core.ranges import Range
 from vidinpaint.video.containers.segments import index_segments
+from vidinpaint.video.containers.sei_messages import with_messages
 from vidinpaint.video.splicing.nal_units import join_units, split_units
 from vidinpaint.video.splicing.source_stream import SourceStream
 from vidinpaint.video.splicing.syntax import extended, header_sets
@@ -36,7 +37,10 @@ class Splice:
         is_replaced = np.zeros(len(self.stream.groups.pts), bool)
         for start, stop in self.segments:
             is_replaced[start:stop] = True
-        new = (packet for frames, segment in self.segments.items() for packet in self._encoded(segment, frames[1]))
+        bare = (packet for frames, segment in self.segments.items() for packet in self._encoded(segment, frames[1]))
+        new = with_messages(
+            bare, self.stream.codec, self.stream.syntax.length_size(self.stream.header), self.stream.path
+        )
         place = -1
         for packet in old:
             place += not packet.is_discard
@@ -44,7 +48,7 @@ class Splice:
                 yield packet
             elif not packet.is_discard:  # nothing refers to what is hidden any more
                 encoded = next(new)
-                encoded.dts, encoded.time_base = packet.dts, packet.time_base
+                encoded.dts = packet.dts
                 yield encoded
 
     def _encoded(self, segment: Path, stop: int) -> Iterator[av.Packet]:
@@ -61,7 +65,7 @@ class Splice:
             for number, (packet, stamp) in enumerate(zip(encoded, stamps.tolist()), 1):
                 units = syntax.fitted(split_units(bytes(packet), encoded_size), is_last and number == len(stamps))
                 new = av.Packet(join_units([*(in_front if packet.is_keyframe else ()), *units], length_size))
-                new.is_keyframe, new.pts = packet.is_keyframe, stamp
+                new.is_keyframe, new.pts, new.time_base = packet.is_keyframe, stamp, self.stream.time_base
                 new.duration = int(durations[np.searchsorted(pts, stamp)])
                 yield new
 

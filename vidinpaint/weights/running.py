@@ -1,8 +1,8 @@
 """Running networks: the installed libraries, the device, networks kept in memory, reproducible results.
 
-With the same weights the same machine gives the same pixels. Another kind of processor, another number of threads for
-one network (see `one_torch_thread`) or a GPU sums in another order: results differ by about 1e-5 of the range. Noise is
-always drawn on the CPU, so a seed means the same everywhere.
+With the same weights the same machine gives the same pixels. Another kind of processor, or another number of threads
+for one network (see `one_torch_thread`), sums in another order: results differ by about 1e-5 of the range. A GPU may
+also round more coarsely. Noise is always drawn on the CPU, so a seed means the same everywhere.
 """
 
 import os

@@ -122,7 +122,7 @@ def test_mask_video_is_matched_by_time_and_read_in_small_pieces(tmp_path: Path, 
 
 
 def test_reading_many_masks_shows_progress_once(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("vidinpaint.masks.masks.MANY", COUNT)
+    monkeypatch.setattr("vidinpaint.masks.masks.WORTH_A_BAR", COUNT)
     masks, progress = _open(_video_file(tmp_path), video=FakeVideo(_moving())), Mock()
     masks.measure(progress, "read masks")
     masks.measure(progress, "read masks")

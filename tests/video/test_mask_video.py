@@ -8,7 +8,7 @@ import av
 import numpy as np
 import pytest
 
-from vidinpaint.core.progress import MANY
+from vidinpaint.core.progress import WORTH_A_BAR
 from vidinpaint.video.mask_video import MaskVideo
 from vidinpaint.video.mask_writer import write_mask_video
 
@@ -34,7 +34,7 @@ def test_blue_is_not_taken_for_its_dark_luma(tmp_path: Path) -> None:
     assert read_back(np.full((16, 16, 3), (0, 0, 255), np.uint8), "yuv420p", tmp_path)[..., 2].min() > 240
 
 
-@pytest.mark.parametrize(("count", "shown"), [(3, 0), (MANY, MANY)])
+@pytest.mark.parametrize(("count", "shown"), [(3, 0), (WORTH_A_BAR, WORTH_A_BAR)])
 def test_the_scan_of_a_long_one_shows_progress(tmp_path: Path, count: int, shown: int) -> None:
     progress = Mock()
     write_mask_video(tmp_path / "mask.mkv", np.ones((count, 16, 16), bool), np.arange(count), Fraction(1, 25))

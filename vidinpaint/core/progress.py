@@ -13,7 +13,7 @@ from typing import Protocol
 
 from tqdm import tqdm
 
-MANY = 250  # masks that take long enough to read for a progress bar
+WORTH_A_BAR = 250  # frames from which on a quick pass over them shows its progress
 
 
 class Progress(Protocol):

@@ -13,7 +13,7 @@ import numpy as np
 
 from vidinpaint.core.errors import MaskError
 from vidinpaint.core.orientation import UPRIGHT, Turn
-from vidinpaint.core.progress import MANY, Progress
+from vidinpaint.core.progress import WORTH_A_BAR, Progress
 from vidinpaint.core.window import Box
 from vidinpaint.detection.detection import Detections
 from vidinpaint.masks.groups import Origin, mask_groups
@@ -176,7 +176,7 @@ class Masks:
     def measure(self, progress: Progress, task: str) -> None:
         """Read all masks for their extents now, if they are so many that it should be shown."""
         unread = {at: one for at, one in enumerate(self._intervals) if one.moving and at not in self._extents_of}
-        if (count := sum(one.stop - one.start for one in unread.values())) >= MANY:
+        if (count := sum(one.stop - one.start for one in unread.values())) >= WORTH_A_BAR:
             progress.begin(task, count)
             self._extents_of.update({at: one.scan(progress.advance) for at, one in unread.items()})
 

@@ -11,7 +11,7 @@ from vidinpaint.core.closed_groups import ClosedGroups
 from vidinpaint.core.graph import Phase
 from vidinpaint.core.machine_memory import free_memory, machine_memory
 from vidinpaint.core.numbering import ranges_in_words, ranges_of
-from vidinpaint.core.progress import MANY, Progress, SilentProgress, forward_progress
+from vidinpaint.core.progress import WORTH_A_BAR, Progress, SilentProgress, forward_progress
 from vidinpaint.core.ranges import between, divided
 from vidinpaint.core.settings import Table, setting
 from vidinpaint.core.window import Plan, Window
@@ -64,7 +64,7 @@ class MakePlan(WindowSettings):
             timeline, notes = replace(timeline, shots=divided(timeline.shots, cuts)), (*notes, _open_note(cuts))
         if timeline.field_delays is not None:
             notes = (*notes, _FIELDS_NOTE)
-        shown = progress if mask_boxes and len(timeline) >= MANY else SilentProgress()  # only shadows take long
+        shown = progress if mask_boxes and len(timeline) >= WORTH_A_BAR else SilentProgress()  # only shadows take long
         shown.begin("plan", len(timeline))
         with forward_progress(shown, len(timeline)):
             windows = fitted.windows(reader, masks, mask_boxes, timeline, timeline.shots)

@@ -8,7 +8,7 @@ import cv2
 import numpy as np
 
 from vidinpaint.core.clip import Clip
-from vidinpaint.core.progress import MANY, Progress, SilentProgress
+from vidinpaint.core.progress import WORTH_A_BAR, Progress, SilentProgress
 from vidinpaint.core.window import Box
 from vidinpaint.video.arrays.writer import rgb8
 from vidinpaint.video.pixels.colour import luma_from_planes
@@ -23,7 +23,7 @@ class MaskVideo:
         self._reader = open_reader(path)
         self._lock = Lock()  # one thread reads windows ahead while others read the masks of reference frames
         base, count = self._reader.info.time_base, len(self._reader.stamps())
-        progress = progress if progress and count >= MANY else SilentProgress()
+        progress = progress if progress and count >= WORTH_A_BAR else SilentProgress()
         progress.begin("scan masks", count)
         self._pts = np.fromiter(_scanned_stamps(self._reader, progress), np.int64)
         self.times = [(int(pts) - int(self._pts[0])) * base for pts in self._pts]

@@ -244,10 +244,10 @@ def make_fake() -> Any:
 
 
 def test_windows_that_need_a_gpu_get_one(monkeypatch: pytest.MonkeyPatch) -> None:
-    """A fake GPU: Ray does not check the number that it is given."""
+    """Also where the other workers hold all cores. A fake GPU: Ray does not check the number that it is given."""
     monkeypatch.delenv("CUDA_VISIBLE_DEVICES")
     monkeypatch.setattr(
-        "vidinpaint.execution.jobs.worker_options._own_cores", lambda *_: {"num_cpus": 3, "num_gpus": 1}
+        "vidinpaint.execution.jobs.worker_options._own_cores", lambda *_: {"num_cpus": 1, "num_gpus": 1}
     )
     jobs = [job("learned", 6, frozenset({"gpu"})), job("plain", 3)]
     with open_pool(WorkerOptions("ray", 1, "local", gpus_per_worker=0.5), jobs, FAKE) as (pool, workers):

@@ -60,8 +60,9 @@ class RayPool:
         return dict(self._ray.cluster_resources())
 
     def start(self, kind: str) -> int:
-        gpus = self.gpus_per_worker if kind == "gpu" else 0
-        remote = self._ray.remote(num_cpus=1, num_gpus=gpus, max_restarts=0, max_task_retries=0)(_Actor)
+        # no core with a GPU: the other workers may hold all of them
+        cores, gpus = (0, self.gpus_per_worker) if kind == "gpu" else (1, 0)
+        remote = self._ray.remote(num_cpus=cores, num_gpus=gpus, max_restarts=0, max_task_retries=0)(_Actor)
         actor = remote.remote(self.factory, self.threads)
         self._started += 1
         self._actors[self._started] = actor

@@ -22,6 +22,8 @@ from vidinpaint.execution.jobs.worker_options import POOLS, WorkerOptions, open_
 from vidinpaint.execution.runners.serial import run_serial
 from vidinpaint.execution.runners.threads import run_threads
 from vidinpaint.execution.storage.folder import open_folder
+from vidinpaint.execution.storage.locks import lock_of
+from vidinpaint.execution.storage.places import is_url
 from vidinpaint.execution.storage.temporary_folder import clear_abandoned
 from vidinpaint.masks.specs import MaskSpec, mask_specs
 from vidinpaint.reporting.destination import check_destination
@@ -106,7 +108,8 @@ def _run_by_workers(job: Job, workers: WorkerOptions, progress: Progress) -> Rep
         elif event == "inpainted":
             progress.advance(1)
 
-    with open_pool(workers, [job]) as (pool, worker_counts):
+    lock = "" if is_url(job.output) else str(lock_of(Path(job.output).absolute()))
+    with open_pool(workers, [job], written=lock) as (pool, worker_counts):
         (state,) = Scheduler(pool, worker_counts, show_progress).run([job])
     if state.error:
         store = DiskStore(open_folder(job.work))

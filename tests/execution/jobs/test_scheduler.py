@@ -1,5 +1,6 @@
 """The order of tasks, and what happens to tasks of workers that die, stop answering or fail."""
 
+from dataclasses import replace
 from typing import Any
 
 import pytest
@@ -204,3 +205,12 @@ def test_workers_that_never_start_are_an_error() -> None:
     pool.start = lambda kind: 1  # type: ignore[method-assign]
     with pytest.raises(WorkerError, match="none for"):
         Scheduler(pool, {"cpu": 1}, stall=0.05).run([job("a", 1)])
+
+
+def test_a_failure_names_its_node_unless_it_is_this_machine() -> None:
+    def work(worker: int, task: Task) -> Answer:
+        failed = Failed(ClipError("a clip", "none", ""), "window 1")
+        return replace(failed, machine="far") if task.job.work == "there" else failed
+
+    states = Scheduler(FakePool(work), {"cpu": 1}).run([job("here", 1), job("there", 1)])
+    assert [state.where for state in states] == ["window 1", "window 1; on the node far"]

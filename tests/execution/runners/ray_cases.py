@@ -8,13 +8,15 @@ import os
 import re
 import secrets
 import signal
+import socket
 import subprocess
 import sys
 import time
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import closing, contextmanager, suppress
 from pathlib import Path
 from typing import Any
+from unittest.mock import patch
 from urllib.request import Request, urlopen
 
 import pytest
@@ -24,10 +26,12 @@ import vidinpaint
 from tests.execution.batch.batches import MASK, QUICK, clips, damage, decoded, events, listing, pixels, stable_records
 from tests.execution.jobs.fake_pool import inpainting, job
 from vidinpaint.cli import main
-from vidinpaint.core.errors import SettingError, WorkerError
+from vidinpaint.core.errors import ClipError, SettingError, WorkerError
 from vidinpaint.execution.jobs.scheduler import Scheduler
-from vidinpaint.execution.jobs.worker import Task
+from vidinpaint.execution.jobs.worker import Failed, Task
 from vidinpaint.execution.jobs.worker_options import WorkerOptions, open_pool
+from vidinpaint.execution.runners.ray_pool import RayPool
+from vidinpaint.execution.runners.worker_pool import Event, WorkerDied
 
 WINDOWS = 12
 """Of each of the three clips: enough that some are left when a worker, a node or the driver ends."""
@@ -227,6 +231,15 @@ def test_a_local_ray_for_one_clip(source: Path, tmp_path: Path) -> None:
     assert decoded(tmp_path)["ray.mp4"] == decoded(tmp_path)["serial.mp4"]
 
 
+def test_relative_paths_are_those_of_the_driver(
+    cluster: Cluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    clips(tmp_path / "in", 1)
+    monkeypatch.chdir(tmp_path)  # the nodes were started elsewhere
+    wait(start(cluster, Path("in"), Path("out"), workers=1))
+    assert list(decoded(tmp_path / "out")) == ["00.mp4"]
+
+
 FAKE = "tests.execution.runners.ray_cases:make_fake"
 
 
@@ -253,6 +266,88 @@ def test_windows_that_need_a_gpu_get_one(monkeypatch: pytest.MonkeyPatch) -> Non
     with open_pool(WorkerOptions("ray", 1, "local", gpus_per_worker=0.5), jobs, FAKE) as (pool, workers):
         assert workers == {"cpu": 1, "gpu": 2}
         assert [state.status for state in Scheduler(pool, workers).run(jobs)] == ["done", "done"]
+
+
+@contextmanager
+def odd_node(cluster: Cluster, **environment: str) -> Iterator[None]:
+    """One more node, with two cores."""
+    with patch.dict(os.environ, environment):
+        node = cluster.add_node(num_cpus=2)
+    try:
+        yield
+    finally:
+        cluster.remove_node(node, allow_graceful=True)  # or it would still be listed for some seconds
+
+
+def make_fake_that_fails_on_odd_nodes() -> Any:
+    """Elsewhere it is slow, until an odd node has had a task."""
+
+    def work(task: Task) -> Any:
+        tried = Path(task.job.work).with_name("tried")
+        if "ODD" in os.environ:
+            tried.touch()
+            return Failed(ClipError("a clip", "none", ""))
+        until(tried.exists)
+        return inpainting(0, task)
+
+    return work
+
+
+def check_after_failures(answer: object) -> None:
+    if isinstance(answer, Failed):
+        raise WorkerError("a disk", "none", "Mount it.")
+
+
+def test_a_node_that_breaks_fails_no_clip(cluster: Cluster, tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
+    jobs = [job(str(tmp_path / str(number)), 2) for number in range(20)]
+    factory = f"{FAKE}_that_fails_on_odd_nodes"
+    with odd_node(cluster, ODD="1"), closing(RayPool(factory, cluster.address, check=check_after_failures)) as pool:
+        assert {state.status for state in Scheduler(pool, {"cpu": 5}).run(jobs)} == {"done"}
+    assert caplog.text.count("is left out: expected a disk, found none. Mount it.") == 1
+
+
+@pytest.mark.slow
+def test_a_node_without_the_program_gets_no_more_workers(cluster: Cluster, tmp_path: Path) -> None:
+    (tmp_path / "sitecustomize.py").write_text("import sys; sys.modules['vidinpaint'] = None")
+    with odd_node(cluster, PYTHONPATH=str(tmp_path)), closing(RayPool(FAKE, cluster.address)) as pool:
+        for _ in range(5):
+            pool.start("cpu")
+        seen: list[Event] = []
+        while len(seen) < 5:
+            seen += pool.events(1)
+        reasons = [event.why for event in seen if isinstance(event, WorkerDied)]
+        assert len(reasons) == 2
+        assert all("No module named" in why and "Traceback" not in why for why in reasons)
+        pool.start("cpu")
+        assert not any(pool.events(1) for _ in range(10))  # it waits for a core elsewhere
+
+
+@pytest.mark.slow
+def test_results_on_a_disk_that_no_node_shares(cluster: Cluster, tmp_path: Path) -> None:
+    jobs, options = [job("one", 1)], WorkerOptions("ray", 3, cluster.address)
+    with (
+        open_pool(options, jobs, FAKE, written=str(tmp_path / "unseen")) as (pool, workers),
+        pytest.raises(WorkerError, match=r"on the node .* as the driver sees it"),
+    ):
+        Scheduler(pool, workers, stall=PATIENCE).run(jobs)
+
+
+@pytest.mark.slow
+def test_a_driver_on_a_machine_that_is_no_node(cluster: Cluster, source: Path, tmp_path: Path) -> None:
+    """As on a login node: the head answers, but the sockets of the nodes are not here."""
+    sockets = Path(cluster.head_node.raylet_socket_name).parent
+    command = ["unshare", "--mount", "sh", "-c", f'mount -t tmpfs none {sockets} && exec "$@"', "sh", sys.executable,
+               "-m", "vidinpaint", "inpaint", str(source / "00.mp4"), "--mask", MASK, "-o", str(tmp_path / "out.mp4"),
+               "--runner", "ray", "--address", cluster.address]  # fmt: skip
+    done = subprocess.run(command, capture_output=True, text=True, timeout=120, check=False)
+    assert (done.returncode, len(done.stderr.splitlines())) == (2, 1), done.stderr
+    assert "ray://HEAD:10001" in done.stderr
+
+
+def test_a_port_of_something_else(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("vidinpaint.execution.runners.ray_connection.JOIN_TIMEOUT", 3)
+    with socket.create_server(("127.0.0.1", 0)) as silent, pytest.raises(WorkerError, match="no head of Ray"):
+        RayPool(FAKE, f"127.0.0.1:{silent.getsockname()[1]}")
 
 
 def test_no_gpu_and_no_cluster() -> None:

@@ -91,7 +91,7 @@ def _forecasts(pool: WorkerPool, workers: int, jobs: Sequence[Job]) -> Iterator[
     while missing:
         for event in pool.events(POLL_INTERVAL):
             if isinstance(event, WorkerDied):
-                remedy = "Check the memory of the machine, or ask for fewer --workers."
+                remedy = "If memory is short, ask for fewer --workers."
                 raise WorkerError("workers that plan every clip", f"one that ended: {event.why}", remedy)
             if isinstance(event, Reply):
                 missing -= 1

@@ -20,7 +20,7 @@ from vidinpaint.execution.jobs.job_state import JobState
 from vidinpaint.execution.jobs.scheduler import Scheduler
 from vidinpaint.execution.jobs.worker_options import WorkerOptions, open_pool
 from vidinpaint.execution.runners.ray_metrics import RayMetrics
-from vidinpaint.execution.storage.places import find, name_of
+from vidinpaint.execution.storage.places import find, join, name_of
 from vidinpaint.execution.storage.temporary_folder import clear_abandoned
 
 log = logging.getLogger(__name__)
@@ -107,7 +107,8 @@ def _run(
 ) -> Result:
     layout.hidden().put_text(_batch_json(source, entries), BATCH_FILE)
     jobs = [entry.job for entry in entries]
-    with open_pool(workers, jobs) as (pool, counts):
+    written = layout.lock_file or join(layout.hidden().place, BATCH_FILE)  # earlier runs leave no lock behind
+    with open_pool(workers, jobs, written=written) as (pool, counts):
         metrics = RayMetrics() if workers.runner == "ray" else None
 
         def on_event(event: str, **facts: Any) -> None:

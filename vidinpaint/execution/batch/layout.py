@@ -41,6 +41,11 @@ class Layout:
     def mark(self) -> str:
         return join(self._base, f"{HIDDEN}/{MARK_FILE}")
 
+    @property
+    def lock_file(self) -> str:
+        """Empty for a URL."""
+        return self.root and join(self.root, f"{HIDDEN}/lock")
+
     def output(self, name: str) -> str:
         return join(self._base, name)
 
@@ -69,7 +74,7 @@ class Layout:
     @contextmanager
     def lock(self) -> Iterator[None]:
         """Let no other batch write into this folder of a disk; raises `OutputError` if one does. Nothing for a URL."""
-        with locked(Path(self.root) / HIDDEN / "lock", self.place) if self.root else nullcontext():
+        with locked(Path(self.lock_file), self.place) if self.root else nullcontext():
             yield
 
     def check_free(self, name: str, overwrite: bool) -> None:

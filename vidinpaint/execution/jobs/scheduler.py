@@ -7,6 +7,7 @@ after everything else, and alone, if it ran out of memory.
 An error in a clip (`VidinpaintError`) is not retried: its job has failed, and the other jobs continue.
 """
 
+import platform
 from collections.abc import Callable, Mapping, Sequence
 from time import monotonic
 
@@ -148,8 +149,10 @@ class Scheduler:
         self._on_event("finished", clip=state.number, already_done=already_done, report=report)
 
     def _fail(self, state: JobState, failed: Failed) -> None:
-        self._queue.fail(state, failed.error, failed.where)
-        self._on_event("failed", clip=state.number, error=str(failed.error), where=failed.where)
+        elsewhere = "" if failed.machine == platform.node() else f"on the node {failed.machine}"
+        where = "; ".join(filter(None, (failed.where, elsewhere)))
+        self._queue.fail(state, failed.error, where)
+        self._on_event("failed", clip=state.number, error=str(failed.error), where=where)
 
     def _replace(self, number: int, why: str, out_of_memory: bool = False) -> None:
         """A worker is lost: start another in its place, and queue its task again."""

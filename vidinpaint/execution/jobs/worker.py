@@ -7,6 +7,7 @@ import os
 import platform
 from collections import OrderedDict
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from typing import Literal
 
@@ -79,12 +80,14 @@ class Failed:
     where          stage and window, or empty
     retry          whether another attempt may succeed
     out_of_memory  whether it may succeed if nothing else is computed at the same time
+    machine        name of the one on which it has failed
     """
 
     error: VidinpaintError
     where: str = ""
     retry: bool = False
     out_of_memory: bool = False
+    machine: str = field(default_factory=platform.node)
 
 
 Answer = Planned | Inpainted | Finished | Failed
@@ -103,7 +106,8 @@ class Worker:
         try:
             return self._do(task)
         except Exception as error:
-            self._close(task.job)
+            with suppress(OSError):  # what has failed the task may also keep its scratch files from being removed
+                self._close(task.job)
             where = "; ".join(getattr(error, "__notes__", ()))
             short = isinstance(error, MemoryError) or isinstance(error.__cause__, MemoryError)
             if isinstance(error, VidinpaintError):

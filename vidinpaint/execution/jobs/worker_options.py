@@ -10,6 +10,7 @@ from vidinpaint.core.machine_cores import machine_cores
 from vidinpaint.core.machine_memory import free_memory, machine_memory
 from vidinpaint.core.settings import choose
 from vidinpaint.execution.jobs.job import Job
+from vidinpaint.execution.jobs.node_requirements import NodeRequirements
 from vidinpaint.execution.jobs.scheduler import STALL
 from vidinpaint.execution.runners.process_pool import ProcessPool
 from vidinpaint.execution.runners.ray_pool import RayPool
@@ -55,16 +56,18 @@ class WorkerOptions:
 
 @contextmanager
 def open_pool(
-    options: WorkerOptions, jobs: Sequence[Job], factory: WorkerFactory = WORKER
+    options: WorkerOptions, jobs: Sequence[Job], factory: WorkerFactory = WORKER, written: str = ""
 ) -> Iterator[tuple[WorkerPool, dict[str, int]]]:
-    """The pool, and the number of workers per kind to start in it; the pool is closed at the end."""
+    """The pool, and the number of workers per kind to start in it; the pool is closed at the end.
+
+    written  place of a file that this process has written beside the results; nodes that do not see it are left out
+    """
     needs = {need for job in jobs for need in job.needs}
     for need in sorted(needs.difference(KINDS)):
         raise SettingError(f"stages that need one of: {', '.join(KINDS)}", repr(need), "Correct the stage's `needs`.")
     pool: ProcessPool | RayPool
     if options.runner == "ray":
-        address = options.address or ("auto" if os.environ.get("RAY_ADDRESS") else "local")
-        pool = RayPool(factory, address, options.gpus_per_worker, options=_own_cores(address, options.workers))
+        pool = _ray_pool(options, jobs, factory, written)
         available = pool.resources()
     else:
         memory = free_memory() or machine_memory()
@@ -81,6 +84,13 @@ def open_pool(
         yield pool, workers
     finally:
         pool.close()
+
+
+def _ray_pool(options: WorkerOptions, jobs: Sequence[Job], factory: WorkerFactory, written: str) -> RayPool:
+    address = options.address or os.environ.get("RAY_ADDRESS") or "local"
+    is_outside = "://" in address  # such a driver may well be a laptop with other packages
+    check = None if address == "local" else NodeRequirements.of(jobs, written, same_program=not is_outside)
+    return RayPool(factory, address, options.gpus_per_worker, options=_own_cores(address, options.workers), check=check)
 
 
 def _affordable(available: Mapping[str, float], jobs: Sequence[Job]) -> int:

@@ -4,7 +4,8 @@ Workers plan every clip, compute its windows and finish it; `WorkQueue` decides 
 
 A worker that dies, or does not answer for too long, is replaced, and its task is submitted again, up to three attempts;
 after everything else, and alone, if it ran out of memory.
-An error in a clip (`VidinpaintError`) is not retried: its job has failed, and the other jobs continue.
+An error in a clip (`VidinpaintError`) is not retried, unless its worker says that it may pass: its job has failed, and
+the other jobs continue.
 """
 
 import platform

@@ -11,13 +11,15 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from typing import Literal
 
-from vidinpaint.core.errors import StageError, VidinpaintError
+from vidinpaint.core.errors import StageError, StorageError, VidinpaintError
 from vidinpaint.core.machine_memory import peak_memory
 from vidinpaint.core.presets import load_pipeline
 from vidinpaint.core.report import Report
 from vidinpaint.execution.checkpoints.fingerprint import program
 from vidinpaint.execution.jobs.clip_session import ClipSession
 from vidinpaint.execution.jobs.job import Job
+from vidinpaint.execution.storage.outages import Outages
+from vidinpaint.execution.storage.places import is_url
 
 OPEN_CLIPS = 2  # per worker; each holds a decoder and its last frames
 
@@ -98,13 +100,14 @@ class Worker:
 
     def __init__(self) -> None:
         self._open: OrderedDict[str, ClipSession] = OrderedDict()
+        self._outages = Outages()
         # what the first task would begin with, while another worker is still planning
         load_pipeline(Job.pipeline)
         program()
 
     def __call__(self, task: Task) -> Answer:
         try:
-            return self._do(task)
+            answer = self._do(task)
         except Exception as error:
             with suppress(OSError):  # what has failed the task may also keep its scratch files from being removed
                 self._close(task.job)
@@ -113,10 +116,17 @@ class Worker:
             if isinstance(error, VidinpaintError):
                 # these hold the arrays of the window, whose memory the next attempt needs
                 error.__traceback__ = error.__cause__ = error.__context__ = None
-                return Failed(error, where, retry=short, out_of_memory=short)
+                return Failed(error, where, retry=short or self._store_is_back(error, task.job), out_of_memory=short)
             return Failed(
                 _unexpected(task, error), where, retry=short or isinstance(error, OSError), out_of_memory=short
             )
+        self._outages.forget()
+        return answer
+
+    def _store_is_back(self, error: VidinpaintError, job: Job) -> bool:
+        """Waits for it; False unless the error is one of storage, in a job with URLs."""
+        urls = [place for place in (job.clip, job.work) if is_url(place)]
+        return isinstance(error, StorageError) and bool(urls) and self._outages.is_over(urls)
 
     def _do(self, task: Task) -> Answer:
         session = self._session(task.job)

@@ -147,5 +147,5 @@ def _line(entry: BatchEntry, state: JobState) -> Line:
     return Line(
         entry.line, entry.job.clip, entry.name, "already done" if state.already_done else "done",
         report.frames, report.windows, report.windows_good, report.windows_suspect, report.windows_bad,
-        report.share.get("synthesised", 0.0), report.total_seconds,
+        report.share.get("synthesised", 0.0), round(sum(report.seconds.values()), 3),
     )  # fmt: skip

@@ -19,7 +19,7 @@ class Line:
     status       one of `STATUSES`
     good to bad  windows by the verdict of the check
     synthesised  share of the masked pixels, 0 to 1
-    seconds      of the run that finished the clip
+    seconds      computing time, summed over all workers and runs
     error        empty unless the clip failed; where: stage and window of the error
     """
 

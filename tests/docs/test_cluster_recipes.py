@@ -10,6 +10,7 @@ import pytest
 from tests.docs.blocks import blocks
 
 GUIDE = Path(__file__).parents[2] / "docs" / "guides" / "cluster.md"
+EXAMPLES = [path.read_text(encoding="utf-8") for path in sorted(GUIDE.parents[2].glob("examples/*.sh"))]
 
 
 def recipes(language: str) -> list[str]:
@@ -29,7 +30,7 @@ def test_the_file_for_ray_up_follows_the_schema_of_ray() -> None:
     assert cluster["head_node_type"] in cluster["available_node_types"]
 
 
-@pytest.mark.parametrize("script", recipes("bash"), ids=lambda script: script.splitlines()[0][:30])
+@pytest.mark.parametrize("script", [*recipes("bash"), *EXAMPLES], ids=lambda script: script.splitlines()[0][:30])
 def test_scripts_are_valid_bash(script: str) -> None:
     checked = subprocess.run(["bash", "-n"], input=script, capture_output=True, text=True, check=False)
     assert not checked.stderr

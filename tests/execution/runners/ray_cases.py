@@ -313,8 +313,12 @@ def test_a_node_without_the_program_gets_no_more_workers(cluster: Cluster, tmp_p
         for _ in range(5):
             pool.start("cpu")
         seen: list[Event] = []
-        while len(seen) < 5:
-            seen += pool.events(1)
+
+        def all_have_answered() -> bool:
+            seen.extend(pool.events(1))
+            return len(seen) >= 5
+
+        until(all_have_answered)
         reasons = [event.why for event in seen if isinstance(event, WorkerDied)]
         assert len(reasons) == 2
         assert all("No module named" in why and "Traceback" not in why for why in reasons)

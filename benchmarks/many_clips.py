@@ -17,7 +17,7 @@ from pathlib import Path
 ROOT = Path(__file__).parent.parent
 sys.path.insert(0, str(ROOT))
 
-from tests.execution.batch.batches import QUICK, breakages, clips, events, listing  # noqa: E402
+from tests.execution.batch.batches import QUICK, clips, damage, events, listing  # noqa: E402
 
 
 def main() -> None:
@@ -28,7 +28,7 @@ def main() -> None:
     with tempfile.TemporaryDirectory() as folder:
         source, out = Path(folder) / "in", Path(folder) / "out"
         clips(source, options.clips)
-        manifest = listing(source, breakages(source, [options.clips * part // 11 for part in (1, 3, 5, 7, 9)]))
+        manifest = listing(source, damage(source, [options.clips * part // 11 for part in (1, 3, 5, 7, 9)]))
         command = [sys.executable, "-m", "vidinpaint", "batch", str(manifest), "-o", str(out), *QUICK,
                    "--workers", str(options.workers)]  # fmt: skip
         seconds, codes, messages = [], [], ""

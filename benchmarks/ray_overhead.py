@@ -12,6 +12,7 @@ import tempfile
 import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
 from pathlib import Path
 from typing import Any
 
@@ -140,7 +141,7 @@ def dispatch(windows: int, workers: int) -> dict[str, Any]:
     """The driver's rate and memory with windows that contain no work."""
     from vidinpaint.execution.jobs.job import Job
     from vidinpaint.execution.jobs.scheduler import Scheduler
-    from vidinpaint.execution.jobs.worker_options import WorkerOptions, open_pool
+    from vidinpaint.execution.runners.ray_pool import RayPool
 
     sizes: dict[int, float] = {}
     job = Job("spin", (), "spin.out", "spin", settings={"windows": windows, "seconds": 0.0})
@@ -155,8 +156,8 @@ def dispatch(windows: int, workers: int) -> dict[str, Any]:
                 times.append(time.perf_counter())
                 sizes[done] = memory()
 
-    with open_pool(WorkerOptions("ray", workers, "local"), [job], SPINNER) as (pool, workers_by_kind):
-        Scheduler(pool, workers_by_kind, on_event).run([job])
+    with closing(RayPool(SPINNER, options={"num_cpus": workers})) as pool:  # more workers than cores
+        Scheduler(pool, {"cpu": workers}, on_event).run([job])
     step = windows // 20
     rate = (len(times) - 1) * step / (times[-1] - times[0])
     return {"workers": workers, "windows": windows, "windows_per_second": rate, "driver_megabytes": sizes}

@@ -27,6 +27,7 @@ from tests.execution.batch.batches import MASK, QUICK, clips, damage, decoded, e
 from tests.execution.jobs.fake_pool import inpainting, job
 from vidinpaint.cli import main
 from vidinpaint.core.errors import ClipError, SettingError, WorkerError
+from vidinpaint.core.machine_cores import machine_cores
 from vidinpaint.execution.jobs.scheduler import Scheduler
 from vidinpaint.execution.jobs.worker import Failed, Task
 from vidinpaint.execution.jobs.worker_options import WorkerOptions, open_pool
@@ -260,7 +261,7 @@ def test_windows_that_need_a_gpu_get_one(monkeypatch: pytest.MonkeyPatch) -> Non
     """Also where the other workers hold all cores. A fake GPU: Ray does not check the number that it is given."""
     monkeypatch.delenv("CUDA_VISIBLE_DEVICES")
     monkeypatch.setattr(
-        "vidinpaint.execution.jobs.worker_options._own_cores", lambda *_: {"num_cpus": 1, "num_gpus": 1}
+        "vidinpaint.execution.jobs.worker_options._own_resources", lambda: {"num_cpus": 1, "num_gpus": 1}
     )
     jobs = [job("learned", 6, frozenset({"gpu"})), job("plain", 3)]
     with open_pool(WorkerOptions("ray", 1, "local", gpus_per_worker=0.5), jobs, FAKE) as (pool, workers):
@@ -346,6 +347,13 @@ def test_a_driver_on_a_machine_that_is_no_node(cluster: Cluster, source: Path, t
     done = subprocess.run(command, capture_output=True, text=True, timeout=120, check=False)
     assert (done.returncode, len(done.stderr.splitlines())) == (2, 1), done.stderr
     assert "ray://HEAD:10001" in done.stderr
+
+
+@pytest.mark.slow
+def test_a_local_ray_has_no_more_workers_than_cores() -> None:
+    with open_pool(WorkerOptions("ray", 1000, "local"), [job("one", 1)], FAKE) as (pool, workers):
+        assert isinstance(pool, RayPool)
+        assert workers["cpu"] == pool.resources()["CPU"] == machine_cores()
 
 
 def test_a_port_of_something_else(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -29,7 +29,7 @@ class WorkerOptions:
 
     runner           "processes" (of this machine) or "ray"
     workers          number of workers, 0 to 100000; 0: one per core of the machine or the cluster, as memory allows.
-                     Of processes there are never more than cores
+                     Without a cluster there are never more than cores
     address          address of Ray, see `vidinpaint.execution.runners.ray_pool.RayPool`; empty: RAY_ADDRESS if set,
                      else "local"
     gpus_per_worker  GPUs per worker for stages that need one, above 0 and at most 64; all GPUs are used
@@ -74,9 +74,9 @@ def open_pool(
         pool, available = ProcessPool(factory), {"CPU": float(machine_cores()), "memory": float(memory)}
     try:
         workers = {"cpu": options.workers or _affordable(available, jobs)}
-        if options.runner == "processes":  # more would take turns on the cores, and each needs seconds to start
+        if isinstance(pool, ProcessPool) or pool.address == "local":  # more would take turns, and each is slow to start
             workers["cpu"] = min(workers["cpu"], machine_cores())
-        elif "gpu" in needs:  # processes share the GPU of their machine, as threads do
+        if isinstance(pool, RayPool) and "gpu" in needs:  # processes share the GPU of their machine, as threads do
             workers["gpu"] = int(available.get("GPU", 0) / options.gpus_per_worker)
             if not workers["gpu"]:
                 actual = f"{available.get('GPU', 0):g} GPUs with {options.gpus_per_worker:g} per worker"
@@ -88,9 +88,11 @@ def open_pool(
 
 def _ray_pool(options: WorkerOptions, jobs: Sequence[Job], factory: WorkerFactory, written: str) -> RayPool:
     address = options.address or os.environ.get("RAY_ADDRESS") or "local"
+    if address == "local":
+        return RayPool(factory, address, options.gpus_per_worker, options=_own_resources())
     is_outside = "://" in address  # such a driver may well be a laptop with other packages
-    check = None if address == "local" else NodeRequirements.of(jobs, written, same_program=not is_outside)
-    return RayPool(factory, address, options.gpus_per_worker, options=_own_cores(address, options.workers), check=check)
+    check = NodeRequirements.of(jobs, written, same_program=not is_outside)
+    return RayPool(factory, address, options.gpus_per_worker, check=check)
 
 
 def _affordable(available: Mapping[str, float], jobs: Sequence[Job]) -> int:
@@ -102,6 +104,6 @@ def _affordable(available: Mapping[str, float], jobs: Sequence[Job]) -> int:
     return max(1, workers)
 
 
-def _own_cores(address: str, workers: int) -> dict[str, int]:
-    """Options of a Ray that we start ourselves: it accepts the requested workers even if there are fewer cores."""
-    return {"num_cpus": workers} if address == "local" and workers else {}
+def _own_resources() -> dict[str, int]:
+    """Options of a Ray that we start ourselves."""
+    return {"num_cpus": machine_cores()}

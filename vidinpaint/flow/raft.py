@@ -4,13 +4,16 @@ Teed, Deng 2020, RAFT: Recurrent All-Pairs Field Transforms for Optical Flow. Th
 of the size and interpolates it; a variational method then fits it to the pixels (`variational_refinement.py`).
 
 On a CPU the network computes each pair alone and on one thread, several pairs in parallel, so that the flow of a pair
-does not depend on its window or on the number of threads. On a GPU it computes batches of pairs.
+does not depend on its window or on the number of threads. On a GPU it computes one batch of pairs at a time, while
+other threads prepare and refine theirs.
 """
 
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import nullcontext
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
+from threading import Lock
 from typing import TYPE_CHECKING, Any, ClassVar
 
 import cv2
@@ -93,7 +96,7 @@ class Raft(FlowMethod, Learned):
 
         pairs = np.flatnonzero(wanted)
         pixels = min(self.largest, frames.shape[1] * frames.shape[2])
-        workers = max(1, min(run.workers, int(MAX_MEMORY / (PAIR_BYTES * pixels**2))))
+        workers = run.workers(pixels)
         groups = np.split(pairs, range(run.batch, len(pairs), run.batch)) if len(pairs) else []
         with one_opencv_thread(), ThreadPoolExecutor(workers, initializer=_one_torch_thread) as pool:
             list(pool.map(estimate_pairs, groups))
@@ -115,16 +118,20 @@ class _Runner:
     """A network on its device: (frames float32 (T, H, W, 3), pairs int64 (P,)) -> flow both ways, float32 (P, H, W, 2).
 
     batch     pairs at a time
-    workers   calls in parallel
     rounds    default variational rounds for the network
     """
 
     def __init__(self, settings: Raft, network: Any, device: "torch.device") -> None:
         self._settings, self._network, self._device = settings, network, device
-        on_cpu = device.type == "cpu"
-        self.batch: int = 1 if on_cpu else settings.batch
-        self.workers: int = numba.get_num_threads() if on_cpu else 1
+        self._on_cpu = device.type == "cpu"
+        self._turn = nullcontext() if self._on_cpu else Lock()
+        self.batch: int = 1 if self._on_cpu else settings.batch
         self.rounds = REFINEMENT if network.mask_predictor is None else 0
+
+    def workers(self, pixels: int) -> int:
+        """How many threads may call it at once, with frames of so many pixels."""
+        threads: int = numba.get_num_threads()
+        return max(1, min(threads, int(MAX_MEMORY / (PAIR_BYTES * pixels**2)))) if self._on_cpu else threads
 
     def __call__(self, frames: np.ndarray, pairs: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
         import torch
@@ -133,7 +140,7 @@ class _Runner:
         height, width = frames.shape[1:3]
         small = np.stack([_downscaled_to(frames[number], self._settings.largest) for number in numbers])
         batch, inside = _padded(small)
-        with torch.inference_mode(), _precision(self._settings.precision, self._device):
+        with self._turn, torch.inference_mode(), _precision(self._settings.precision, self._device):
             shown = torch.from_numpy(batch).to(self._device).permute(0, 3, 1, 2) * 2 - 1
             places = torch.from_numpy(np.searchsorted(numbers, pairs)).to(self._device)
             found = self._network.both_ways(shown, places, self._settings.iterations)

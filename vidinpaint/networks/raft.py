@@ -1,5 +1,6 @@
 """RAFT as in torchvision, with each frame encoded once for all flows from and to it."""
 
+from contextlib import nullcontext
 from dataclasses import dataclass
 
 import torch
@@ -59,7 +60,9 @@ class Raft(optical_flow.RAFT):  # type: ignore[misc] # torchvision has no types
         count, _, height, width = first.features.shape
         positions = origin = make_coords_grid(count, height, width).to(first.features.device)
         for _ in range(iterations):
-            correlation = lookup.index_pyramid(centroids_coords=positions)
+            # each position is a picture to be sampled, and cuDNN refuses as many as a large batch has
+            with torch.backends.cudnn.flags(enabled=False) if positions.is_cuda else nullcontext():
+                correlation = lookup.index_pyramid(centroids_coords=positions)
             state, change = self.update_block(state, context, correlation, positions - origin)
             positions = positions + change.float()
         mask = None if self.mask_predictor is None else self.mask_predictor(state).float()

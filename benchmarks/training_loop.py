@@ -43,18 +43,22 @@ class Muon(torch.optim.Optimizer):
 
     def __init__(self, parameters: list[nn.Parameter]) -> None:
         super().__init__(parameters, {"lr": 0.0})
+        shapes = dict.fromkeys(weights.shape for weights in parameters)  # one by one, they would keep a GPU waiting
+        self._alike = [[weights for weights in parameters if weights.shape == shape] for shape in shapes]
 
     @torch.no_grad()
     def step(self) -> None:
         rate = self.param_groups[0]["lr"]
-        for weights in self.param_groups[0]["params"]:
-            momentum = self.state[weights].setdefault("momentum", torch.zeros_like(weights)).lerp_(weights.grad, 0.05)
-            update = F.normalize(weights.grad.lerp(momentum, 0.95).flatten(), dim=0).view(len(weights), -1)
+        for alike in self._alike:
+            gradients = torch.stack([weights.grad for weights in alike]).flatten(2)
+            momentum = self.state[alike[0]].setdefault("momentum", torch.zeros_like(gradients)).lerp_(gradients, 0.05)
+            update = F.normalize(gradients.lerp(momentum, 0.95), dim=(1, 2))
             for _ in range(5):
-                gram = update @ update.T
-                factor = torch.addmm(gram, gram, gram, beta=-4.775, alpha=2.0315)
-                update = torch.addmm(update, factor, update, beta=3.4445)
-            weights.mul_(1 - 0.05 * rate).sub_(update.view(weights.shape), alpha=0.2 * rate * max(update.shape) ** 0.5)
+                gram = update @ update.mT
+                factor = torch.baddbmm(gram, gram, gram, beta=-4.775, alpha=2.0315)
+                update = torch.baddbmm(update, factor, update, beta=3.4445)
+            for weights, change in zip(alike, update.view(-1, *alike[0].shape)):
+                weights.mul_(1 - 0.05 * rate).sub_(change, alpha=0.2 * rate * max(update.shape[1:]) ** 0.5)
 
 
 def mean_in(values: Tensor, where: Tensor) -> Tensor:

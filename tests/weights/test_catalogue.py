@@ -43,6 +43,7 @@ def test_names_and_files_are_unique_and_methods_exist() -> None:
         "restoration",
         "sam2",
         "shadows",
+        "sketch",
         "companions",
         "tracking",
     }

@@ -12,7 +12,7 @@ from vidinpaint.numerics.channels import per_channel
 from vidinpaint.numerics.morphology import bounding_box, distance_outside
 from vidinpaint.numerics.threads import one_opencv_thread
 from vidinpaint.weights.catalogue import Weights
-from vidinpaint.weights.tiled_network import TiledNetwork
+from vidinpaint.weights.tiled_network import STRIDE, TiledNetwork
 
 CHANNELS = 11
 MARGIN = 16  # pixels around the mask that a network sees
@@ -21,17 +21,25 @@ WORTH_PARTS = 0.75  # share of the work, at most, for which a mask is cut; each 
 PLAIN = 0.02  # added to the contrast of a picture, or the noise of a plain one would look like texture
 
 
-def correction(weights: Weights, picture: np.ndarray, other: np.ndarray, mask: np.ndarray) -> np.ndarray:
+def correction(
+    weights: Weights,
+    picture: np.ndarray,
+    other: np.ndarray,
+    mask: np.ndarray,
+    margin: int = MARGIN,
+    stride: int = STRIDE,
+) -> np.ndarray:
     """float32 (H, W, 3), 0 outside of the mask: what to add to the picture. Several threads may call it at once.
 
     picture, other  float32 (H, W, 3) RGB in [0, 1]: the same one, inpainted in the two ways that the network knows
     mask            bool (H, W), True = inpainted
+    margin, stride  pixels around the mask that the network sees; of which its sides are multiples
     Raises WeightsError if the network's file is damaged.
     """
     change, size = np.zeros_like(picture), mask.shape[::-1]
-    network = TiledNetwork(weights, f"our network '{weights.method}'", CHANNELS, 3)  # 10 ms; a kept one holds memory
+    network = TiledNetwork(weights, f"our network '{weights.method}'", CHANNELS, 3, stride)  # a kept one holds memory
     for part in _parts(mask, Box(0, 0, *size)):
-        seen = part.expanded(MARGIN, MARGIN, *size)
+        seen = part.expanded(margin, margin, *size)
         with one_opencv_thread():
             given, unit = network_input(picture[seen.slices], other[seen.slices], mask[seen.slices])
         change[part.slices] = network(given)[part.within(seen).slices] * per_channel(unit * mask[part.slices])

@@ -25,7 +25,7 @@ PLAIN = 0.005  # contrast of a surface on which half of its change is made
 def curated(inpainted: np.ndarray, mask: np.ndarray, lines: np.ndarray) -> np.ndarray:
     """A better copy of a picture, float32 (H, W, 3) RGB in [0, 1], whose mask, bool (H, W), `patchmatch` inpainted.
 
-    lines  the same picture, inpainted by `corrected_lines`
+    lines  the same picture, inpainted by `network_sketch` or `corrected_lines`
     Raises WeightsError if the network's file is damaged.
     """
     result, box = inpainted.copy(), bounding_box(mask)

@@ -79,3 +79,10 @@ class CoarseToFine(ImageInpainter):
             guess = enlarged(self.inpaint(coarse.image, coarse.mask), layer)
         with progress_range(COARSE_SHARE, 1):
             return self.refine(guess, mask)
+
+
+def no_deeper(layer: Layer, depth: float) -> Layer:
+    """The layer, halved until its mask is no deeper than so many pixels, as long as anything is known."""
+    while distance_outside(layer.mask).max() > depth and not (coarser := downscaled(layer)).mask.all():
+        layer = coarser
+    return layer

@@ -58,7 +58,7 @@ def detail_setting() -> Any:
 
 def curation_setting() -> Any:
     """The setting of every stage that curates patches."""
-    return setting(True, "Whether two small networks correct the lines that lead patchmatch, and its result.")
+    return setting(True, "Whether bundled networks draw thin masks, lead patchmatch in others, and correct its result.")
 
 
 def inpainter_classes(kind: type = object) -> dict[str, type]:

@@ -12,7 +12,7 @@ from vidinpaint.core.progress import progress_range
 from vidinpaint.inpainters.correction import correction
 from vidinpaint.inpainters.interface import inpaint_array
 from vidinpaint.inpainters.pde.coherence import Coherence
-from vidinpaint.inpainters.scales import Layer, downscaled, enlarged
+from vidinpaint.inpainters.scales import Layer, downscaled, enlarged, no_deeper
 from vidinpaint.numerics.channels import pixels_where
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.morphology import distance_outside
@@ -31,7 +31,7 @@ def along_lines(image: np.ndarray, mask: np.ndarray) -> np.ndarray:
     image float32 (H, W, 3) in [0, 1], zero under the mask; mask bool (H, W), True = inpaint.
     """
     whole = Layer(image, mask)
-    small = _no_deeper(whole, LINES_DEPTH)
+    small = no_deeper(whole, LINES_DEPTH)
     with progress_range(0, 0):
         return enlarged(inpaint_array(SKETCH, small.image, small.mask), whole)
 
@@ -41,7 +41,7 @@ def corrected_lines(image: np.ndarray, mask: np.ndarray) -> np.ndarray:
 
     Raises WeightsError if its file is damaged.
     """
-    lines, small_mask = along_lines(image, mask), _no_deeper(Layer(image, mask), NETWORK_DEPTH).mask
+    lines, small_mask = along_lines(image, mask), no_deeper(Layer(image, mask), NETWORK_DEPTH).mask
     small = cv2.resize(lines, small_mask.shape[::-1], interpolation=cv2.INTER_AREA)
     change = correction(GUIDE, small, push_pull(small, ~small_mask), small_mask)
     change = cv2.resize(change, mask.shape[::-1], interpolation=cv2.INTER_CUBIC)
@@ -51,17 +51,10 @@ def corrected_lines(image: np.ndarray, mask: np.ndarray) -> np.ndarray:
 def line_guide(image: np.ndarray, mask: np.ndarray, lines: np.ndarray | None = None) -> np.ndarray | None:
     """float32 (h, w, 3), at most half the size of the image; None for a thin mask, which needs no guide.
 
-    lines  what `along_lines` or `corrected_lines` returns for image and mask. Default: the first
+    lines  the image, inpainted without texture. Default: by `along_lines`
     """
     if distance_outside(mask).max() <= THIN:
         return None
-    height, width = _no_deeper(downscaled(Layer(image, mask)), GUIDE_DEPTH).shape
+    height, width = no_deeper(downscaled(Layer(image, mask)), GUIDE_DEPTH).shape
     lines = along_lines(image, mask) if lines is None else lines
     return np.asarray(cv2.resize(lines, (width, height), interpolation=cv2.INTER_AREA))
-
-
-def _no_deeper(layer: Layer, depth: float) -> Layer:
-    """The layer, halved until its mask is no deeper than so many pixels, as long as anything is known."""
-    while distance_outside(layer.mask).max() > depth and not (coarser := downscaled(layer)).mask.all():
-        layer = coarser
-    return layer

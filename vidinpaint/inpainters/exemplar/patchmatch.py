@@ -39,7 +39,7 @@ from vidinpaint.core.progress import report_progress
 from vidinpaint.core.settings import setting
 from vidinpaint.inpainters.curation import CURATION, curated
 from vidinpaint.inpainters.exemplar.handicap import handicap
-from vidinpaint.inpainters.exemplar.line_guide import GUIDE, corrected_lines, line_guide
+from vidinpaint.inpainters.exemplar.line_guide import GUIDE, line_guide
 from vidinpaint.inpainters.exemplar.matching import (
     MAX_RADIUS,
     Search,
@@ -54,10 +54,12 @@ from vidinpaint.inpainters.exemplar.straight_lines import bridge_lines
 from vidinpaint.inpainters.exemplar.texture import with_texture
 from vidinpaint.inpainters.exemplar.voting import Votes, relax_up_to_edges, vote
 from vidinpaint.inpainters.interface import ImageInpainter, inpaint_array
+from vidinpaint.inpainters.network_sketch import SKETCH, network_sketch
 from vidinpaint.inpainters.pde.harmonic import Harmonic
 from vidinpaint.inpainters.scales import Layer, enlarged
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.local_mean import local_mean
+from vidinpaint.numerics.morphology import distance_outside
 from vidinpaint.weights.catalogue import Learned, Weights
 
 log = logging.getLogger(__name__)
@@ -74,6 +76,7 @@ EXTRA_SCANS = 2  # of matching per round and coarser size
 EXTRA_RADIUS = 1  # pixels, of the patches at all coarser sizes
 SETTLED = 0.02  # share of the patches with a new match below which a coarser size needs no further round
 NEARBY = 64  # pixels around a mask, besides its own size, in which patches are looked for
+THIN = 10.0  # pixels; depth of a mask up to which the bundled network draws better than patches
 MIN_PARALLEL = 3000  # patches; with fewer, threads wait for each other longer than they work
 
 
@@ -89,7 +92,7 @@ class PatchMatch(ImageInpainter, Learned):
     scans: int = setting(2, "Scans of matching per round.", low=1, high=100)
     seed: int = setting(0, "Seed of the random search.", low=0, high=1_000_000)
 
-    known_weights: ClassVar[tuple[Weights, ...]] = (GUIDE, CURATION)  # see `CuratedPatches`
+    known_weights: ClassVar[tuple[Weights, ...]] = (SKETCH, GUIDE, CURATION)  # see `CuratedPatches`
     pull: ClassVar[float] = 0.25  # share of the way back to the guide after each round at its size, or it is forgotten
 
     def margin(self, height: int, width: int) -> int:
@@ -100,10 +103,8 @@ class PatchMatch(ImageInpainter, Learned):
         inpaint = partial(self._without_repeats, image, mask)
         return with_repeats(inpaint, image, mask) if self.repeats else inpaint()
 
-    def inpaint_curated(
-        self, image: np.ndarray, mask: np.ndarray, sketch: InpaintImage = corrected_lines
-    ) -> np.ndarray:
-        """As `inpaint_array`, by `CuratedPatches` along a sketch. Default: the lines that a network has corrected."""
+    def inpaint_curated(self, image: np.ndarray, mask: np.ndarray, sketch: InpaintImage = network_sketch) -> np.ndarray:
+        """As `inpaint_array`, by `CuratedPatches` along a sketch. Default: that of the bundled network."""
         patches = partial(inpaint_array, CuratedPatches(self, sketch), image, mask)
         return with_repeats(patches, image, mask) if self.repeats and mask.any() else patches()
 
@@ -199,6 +200,8 @@ class CuratedPatches(ImageInpainter):
         if not mask.any():
             return image
         lines = self.sketch(image, mask)
+        if self.sketch is network_sketch and distance_outside(mask).max() <= THIN:
+            return lines
         guide = line_guide(image, mask, lines) if self.method.lines else None
         return curated(np.clip(self.method.inpaint_guided(image, mask, guide, EXTRA_RADIUS), 0, 1), mask, lines)
 

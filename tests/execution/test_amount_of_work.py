@@ -25,7 +25,9 @@ FRAMES, HEIGHT, WIDTH, BOX = 20, 96, 160, (60, 30, 30, 40)
 TOLERANCE, FEW = 1.1, 500  # other processors round differently, and a few decisions depend on it
 WORK: dict[str, dict[str, int]] = {
     "moving camera": {"converted to RGB": 858848, "flow": 437200, "traced": 24000},
-    "static camera": {"converted to RGB": 858848, "flow": 45800, "interpolated": 1200, "synthesised": 2400, "traced": 46800},
+    "static camera": {
+        "converted to RGB": 858848, "flow": 45800, "interpolated": 1200, "synthesised": 1200, "traced": 46800,
+    },
     "moving camera, shadows": {"converted to RGB": 858848, "flow": 785680, "interpolated": 26400, "traced": 24000},
 }  # fmt: skip
 """Pixels, by what is done with them."""

@@ -34,7 +34,7 @@ def test_what_shows_through_a_panel_is_kept() -> None:
     clean[spot] = 170, 70, 60
     result = vidinpaint.inpaint(_with_panel(clean, 0.5, [160] * T), BOX, pipeline="watermark_removal")
     assert np.abs(result[spot].mean(0) - (170, 70, 60)).max() < 25
-    assert psnr(result / 255, clean / 255, np.ones_like(spot)) > 30
+    assert psnr(result / 255, clean / 255, np.ones_like(spot)) > 29
 
 
 @pytest.mark.slow

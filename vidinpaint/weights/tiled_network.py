@@ -23,11 +23,7 @@ class TiledNetwork:
 
     def __call__(self, picture: np.ndarray) -> np.ndarray:
         height, width = picture.shape[:2]
-        missing = (
-            (0, 0),
-            (0, -height % self._stride),
-            (0, -width % self._stride),
-        )  # in planes, as networks take them
+        missing = (0, 0), (0, -height % self._stride), (0, -width % self._stride)  # in planes
         padded = np.pad(picture.transpose(2, 0, 1), missing, "edge").transpose(1, 2, 0) if np.any(missing) else picture
         found = np.empty((height, width, self._results), np.float32)
         for y, x in product(range(0, height, TILE), range(0, width, TILE)):

@@ -22,7 +22,7 @@ THIN = 6.0  # pixels; depth of a mask across which patches see where lines go
 LINES_DEPTH, GUIDE_DEPTH = 52.0, 13.0  # pixels, of the mask where lines are followed, and in the guide; at most
 NETWORK_DEPTH = 16.0  # the same where the network corrects them
 GUIDE = Weights("guide", "guide", "guide.onnx", "our small network: corrects the lines that lead patches", bundled=True)
-SKETCH = Coherence(tolerance=1e-3)  # exact enough to lead patches
+DIFFUSION = Coherence(tolerance=1e-3)  # exact enough to lead patches
 
 
 def along_lines(image: np.ndarray, mask: np.ndarray) -> np.ndarray:
@@ -33,7 +33,7 @@ def along_lines(image: np.ndarray, mask: np.ndarray) -> np.ndarray:
     whole = Layer(image, mask)
     small = no_deeper(whole, LINES_DEPTH)
     with progress_range(0, 0):
-        return enlarged(inpaint_array(SKETCH, small.image, small.mask), whole)
+        return enlarged(inpaint_array(DIFFUSION, small.image, small.mask), whole)
 
 
 def corrected_lines(image: np.ndarray, mask: np.ndarray) -> np.ndarray:

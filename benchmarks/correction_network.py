@@ -1,4 +1,4 @@
-"""`CorrectionNetwork`: the network behind `guide.onnx` and `curation.onnx`.
+"""`CorrectionNetwork`: the network behind `curation.onnx`.
 
 A U-Net of dense 3 x 3 convolutions, most of them at a quarter and an eighth of the size: that is
 what a processor trains fastest, and its speed limits what the network learns.

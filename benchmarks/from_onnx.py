@@ -1,7 +1,7 @@
-"""Turns `guide.onnx` or `curation.onnx` into a checkpoint for `--start`, so that its training can go on.
+"""Turns `curation.onnx` into a checkpoint for `--start`, so that its training can go on.
 
     pip install onnx
-    python benchmarks/from_onnx.py vidinpaint/weights/bundled/guide.onnx build/held_out build/start.pt
+    python benchmarks/from_onnx.py vidinpaint/weights/bundled/curation.onnx build/held_out build/start.pt
 
 The file has each normalisation folded into the convolution before it. The examples give it its statistics back.
 """

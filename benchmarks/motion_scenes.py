@@ -9,8 +9,8 @@ from pathlib import Path
 import cv2
 import numpy as np
 from cases import load_clip, load_masks
-from guide_examples import letters, shape
 from numpy.random import Generator
+from photo_pieces import letters, shape
 
 from vidinpaint.training.data.moving_masks import moving, static
 

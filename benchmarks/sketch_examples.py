@@ -3,8 +3,8 @@
 import cv2
 import numpy as np
 from curation_examples import as_filmed
-from guide_examples import collage, letters, piece, shape
 from numpy.random import Generator
+from photo_pieces import collage, letters, piece, shape
 
 from vidinpaint.inpainters.correction import MAX_DEPTH
 from vidinpaint.numerics.laplace import ROUGH, smooth_interpolation

@@ -3,11 +3,11 @@
     pip install onnx
     python benchmarks/curation_examples.py build/candidates --count 16000
     python benchmarks/curation_examples.py build/held_out --count 256 --held-out
-    python benchmarks/train_curation.py build/candidates build/held_out --start build/guide.pt --bfloat16
+    python benchmarks/from_onnx.py vidinpaint/weights/bundled/curation.onnx build/held_out build/start.pt
+    python benchmarks/train_curation.py build/candidates build/held_out --start build/start.pt --bfloat16
 
 Every 1000 steps it prints PSNR, deep feature distance and the error of contrast in the masks of the held-out examples.
-It begins with what `train_guide.py` has learned, or goes on from the bundled file (`from_onnx.py`). See also
-`training_loop.py`.
+See also `training_loop.py`.
 """
 
 import numpy as np
@@ -15,7 +15,6 @@ import torch
 from correction_network import CorrectionNetwork
 from torch import Tensor, nn
 from torch.nn import functional as F
-from train_guide import varied
 from training_loop import Task, mean_in, train
 
 from vidinpaint.inpainters.correction import CHANNELS
@@ -28,6 +27,13 @@ FLOOR = (2 / 255) ** 2  # squared error that is as good as none
 BLOCK = 24  # pixels of a side, in which contrast is compared
 FAINT = 0.002  # contrast that is as good as none
 DECIBEL, CONTRAST = 0.01, 0.2  # weights beside the deep feature distance, which alone rewards fog
+
+
+def varied(random: np.random.Generator, example: np.ndarray, cut: int) -> np.ndarray:
+    """A part of it, perhaps mirrored or turned."""
+    y, x = random.integers(len(example) - cut + 1, size=2)
+    part = example[y : y + cut, x : x + cut][:: random.choice([1, 1, -1]), :: random.choice([1, -1])]
+    return part.swapaxes(0, 1) if random.random() < 0.3 else part
 
 
 def contrast(picture: Tensor, mask: Tensor) -> Tensor:

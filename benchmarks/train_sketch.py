@@ -18,14 +18,13 @@ from pathlib import Path
 import cv2
 import numpy as np
 import torch
-from guide_examples import read_photo
+from photo_pieces import read_photo
 from safetensors.torch import load_file, save_file
 from sketch_examples import WHITE, example
 from sketch_network import SketchNetwork
 from torch import Tensor, nn
 from torch.nn import functional as F
 from torch.utils.data import DataLoader, IterableDataset, get_worker_info
-from train_guide import structure_error
 from training_loop import Muon, mean_in
 
 from vidinpaint.inpainters.correction import MAX_DEPTH, PLAIN
@@ -33,6 +32,7 @@ from vidinpaint.networks.vgg16 import Vgg16
 from vidinpaint.numerics.imagenet import DEVIATION, MEAN
 
 TAPS = {3: 64, 8: 128, 15: 256, 20: 512}  # channels, by the layer of VGG16
+FAINT = 0.2  # contrast, in the network's unit, below which structure hardly counts
 DEFAULTS = {
     "seconds": 900.0, "batch": 96, "judged": 48, "cut": 160, "pool": 32768, "workers": 13, "together": 32, "rate": 2e-3,
     "adversarial": 0.5, "adversarial_from": 0.35, "device": "cuda", "compiled": 1, "checks": 12, "held": 256,
@@ -91,6 +91,18 @@ def unpacked(examples: Tensor) -> tuple[Tensor, ...]:
 def in_mask(values: Tensor, mask: Tensor) -> Tensor:
     weight = F.avg_pool2d(mask, mask.shape[2] // values.shape[2])
     return ((values * weight).sum((1, 2, 3)) / (weight.sum((1, 2, 3)) + 1)).mean()
+
+
+def structure_error(result: Tensor, truth: Tensor, mask: Tensor) -> Tensor:
+    """(N,), 0 to 2: as SSIM's term for structure, but of gradients in blocks. A smooth fill gets 1 at any edge."""
+
+    def energy(picture: Tensor) -> Tensor:
+        across, down = F.pad(picture.diff(dim=3), (0, 1)), F.pad(picture.diff(dim=2), (0, 0, 0, 1))
+        return F.avg_pool2d((across.square() + down.square()).mean(1, keepdim=True), 4, 2)
+
+    weight = F.avg_pool2d(mask, 4, 2)
+    error = energy(result - truth) / (energy(result) + energy(truth) + FAINT**2)
+    return (error * weight).sum((1, 2, 3)) / weight.sum((1, 2, 3)).clamp(min=1)
 
 
 def terms(change: Tensor, features: nn.Module, critics: nn.Module, picture, truth, mask, unit, judged: int) -> Tensor:

@@ -5,7 +5,7 @@ import numpy as np
 
 from tests.scenes import psnr, texture
 from vidinpaint.inpainters import curation
-from vidinpaint.inpainters.exemplar.line_guide import corrected_lines
+from vidinpaint.inpainters.network_sketch import network_sketch
 from vidinpaint.stages.uses_inpainters import image_synthesis
 
 H, W = 90, 101
@@ -14,7 +14,7 @@ MASK[30:62, 36:66] = True
 
 
 def curated(picture: np.ndarray, mask: np.ndarray) -> np.ndarray:
-    return curation.curated(picture, mask, corrected_lines(picture * ~mask[..., None], mask))
+    return curation.curated(picture, mask, network_sketch(picture * ~mask[..., None], mask))
 
 
 def test_an_edge_that_patches_have_lost_comes_back_in_part() -> None:

@@ -1,13 +1,22 @@
 """The bundled network draws outlines on through a mask, and nothing on a plain surface."""
 
+import cv2
 import numpy as np
 import pytest
 
-from tests.inpainters.test_line_guide import discs
 from tests.scenes import psnr, texture
 from vidinpaint.inpainters.network_sketch import network_sketch
 from vidinpaint.inpainters.pde.harmonic import Harmonic
 from vidinpaint.stages.uses_inpainters import image_synthesis
+
+
+def discs(seed: int, zoom: int) -> np.ndarray:
+    """Outlines that bend, where diffusion goes straight on."""
+    random, picture = np.random.default_rng(seed), np.full((64 * zoom, 71 * zoom, 3), 128, np.uint8)
+    for _ in range(8):
+        centre, radius = zoom * random.integers(64, size=2), zoom * int(random.integers(10, 20))
+        cv2.circle(picture, centre.tolist(), radius, random.uniform(0, 255, 3).tolist(), -1, cv2.LINE_AA)
+    return picture / np.float32(255)
 
 
 @pytest.mark.parametrize("zoom", [1, 4])
@@ -29,11 +38,11 @@ def test_one_colour_stays(grey: float) -> None:
     assert np.abs(network_sketch(picture * ~mask[..., None], mask) - picture).max() < 1 / 255
 
 
-def test_only_deep_masks_get_patches(monkeypatch: pytest.MonkeyPatch) -> None:
-    curated = []
-    monkeypatch.setattr("vidinpaint.inpainters.exemplar.patchmatch.curated", lambda one, *_: curated.append(1) or one)
-    for rows, has_patches in ((12, False), (40, True)):
-        mask = np.zeros((120, 120), bool)
-        mask[40 : 40 + rows, 35:85] = True
-        image_synthesis("patchmatch", {}, 1.0, True)(texture(120, 120) * ~mask[..., None], mask)
-        assert bool(curated) == has_patches
+def test_only_deep_parts_of_a_mask_get_patches() -> None:
+    deep, thin = np.zeros((2, 140, 120), bool)
+    deep[30:70, 35:85], thin[90:102, 35:85] = True, True
+    for mask in (thin, thin | deep):
+        known = texture(140, 120) * ~mask[..., None]
+        change = np.abs(image_synthesis("patchmatch", {}, 1.0, True)(known, mask) - network_sketch(known, mask))
+        assert change[thin].max() < 1 / 255
+    assert change[deep].mean() > 4 / 255

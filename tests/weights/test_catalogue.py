@@ -34,7 +34,6 @@ def test_names_and_files_are_unique_and_methods_exist() -> None:
     }
     helpers = {
         "curation",
-        "guide",
         "flow_completion",
         "motion",
         "text_reader",

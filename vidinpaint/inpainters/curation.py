@@ -1,4 +1,4 @@
-"""`curated`: a small network mends what patches have got wrong, with the continued lines as a second opinion.
+"""`curated`: a small network mends what patches have got wrong, with the sketch that led them as a second opinion.
 
 Patches have texture, but put structure where there is none, and break lines. Lines join up, but have no texture. The
 network was trained on masks imposed on photos (`benchmarks/train_curation.py`). After Zhang et al. 2022, Inpainting at
@@ -25,7 +25,7 @@ PLAIN = 0.005  # contrast of a surface on which half of its change is made
 def curated(inpainted: np.ndarray, mask: np.ndarray, lines: np.ndarray) -> np.ndarray:
     """A better copy of a picture, float32 (H, W, 3) RGB in [0, 1], whose mask, bool (H, W), `patchmatch` inpainted.
 
-    lines  the same picture, inpainted by `network_sketch` or `corrected_lines`
+    lines  the same picture, inpainted by `network_sketch`
     Raises WeightsError if the network's file is damaged.
     """
     result, box = inpainted.copy(), bounding_box(mask)

@@ -13,7 +13,7 @@ from vidinpaint.numerics.laplace import ROUGH, smooth_interpolation
 from vidinpaint.weights.catalogue import Weights
 
 SKETCH = Weights("sketch", "sketch", "sketch.onnx", "our network: draws thin masks, and leads patches", bundled=True)
-DEPTH = 32.0  # pixels; deeper masks are drawn at a smaller size. With 18, patches came out worse
+DEPTH = 32.0  # pixels; deeper masks are drawn at a smaller size. Photos lose with 18, drawings with 48
 MARGIN, STRIDE = 32, 16  # pixels around the mask that the network sees, and of which its sides are multiples
 
 

@@ -9,19 +9,13 @@ import cv2
 import numpy as np
 
 from vidinpaint.core.progress import progress_range
-from vidinpaint.inpainters.correction import correction
 from vidinpaint.inpainters.interface import inpaint_array
 from vidinpaint.inpainters.pde.coherence import Coherence
 from vidinpaint.inpainters.scales import Layer, downscaled, enlarged, no_deeper
-from vidinpaint.numerics.channels import pixels_where
-from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.morphology import distance_outside
-from vidinpaint.weights.catalogue import Weights
 
 THIN = 6.0  # pixels; depth of a mask across which patches see where lines go
 LINES_DEPTH, GUIDE_DEPTH = 52.0, 13.0  # pixels, of the mask where lines are followed, and in the guide; at most
-NETWORK_DEPTH = 16.0  # the same where the network corrects them
-GUIDE = Weights("guide", "guide", "guide.onnx", "our small network: corrects the lines that lead patches", bundled=True)
 DIFFUSION = Coherence(tolerance=1e-3)  # exact enough to lead patches
 
 
@@ -34,18 +28,6 @@ def along_lines(image: np.ndarray, mask: np.ndarray) -> np.ndarray:
     small = no_deeper(whole, LINES_DEPTH)
     with progress_range(0, 0):
         return enlarged(inpaint_array(DIFFUSION, small.image, small.mask), whole)
-
-
-def corrected_lines(image: np.ndarray, mask: np.ndarray) -> np.ndarray:
-    """As `along_lines`, corrected by a network that has learned from photos which lines bend, end or come back.
-
-    Raises WeightsError if its file is damaged.
-    """
-    lines, small_mask = along_lines(image, mask), no_deeper(Layer(image, mask), NETWORK_DEPTH).mask
-    small = cv2.resize(lines, small_mask.shape[::-1], interpolation=cv2.INTER_AREA)
-    change = correction(GUIDE, small, push_pull(small, ~small_mask), small_mask)
-    change = cv2.resize(change, mask.shape[::-1], interpolation=cv2.INTER_CUBIC)
-    return pixels_where(mask, np.clip(lines + change, 0, 1), image)
 
 
 def line_guide(image: np.ndarray, mask: np.ndarray, lines: np.ndarray | None = None) -> np.ndarray | None:

@@ -34,12 +34,11 @@ import cv2
 import numba
 import numpy as np
 
-from vidinpaint.core.canvas import InpaintImage
 from vidinpaint.core.progress import report_progress
 from vidinpaint.core.settings import setting
 from vidinpaint.inpainters.curation import CURATION, curated
 from vidinpaint.inpainters.exemplar.handicap import handicap
-from vidinpaint.inpainters.exemplar.line_guide import GUIDE, line_guide
+from vidinpaint.inpainters.exemplar.line_guide import line_guide
 from vidinpaint.inpainters.exemplar.matching import (
     MAX_RADIUS,
     Search,
@@ -57,9 +56,10 @@ from vidinpaint.inpainters.interface import ImageInpainter, inpaint_array
 from vidinpaint.inpainters.network_sketch import SKETCH, network_sketch
 from vidinpaint.inpainters.pde.harmonic import Harmonic
 from vidinpaint.inpainters.scales import Layer, enlarged
+from vidinpaint.numerics.channels import pixels_where
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.local_mean import local_mean
-from vidinpaint.numerics.morphology import distance_outside
+from vidinpaint.numerics.morphology import distance_outside, parts_at
 from vidinpaint.weights.catalogue import Learned, Weights
 
 log = logging.getLogger(__name__)
@@ -76,6 +76,7 @@ EXTRA_SCANS = 2  # of matching per round and coarser size
 EXTRA_RADIUS = 1  # pixels, of the patches at all coarser sizes
 SETTLED = 0.02  # share of the patches with a new match below which a coarser size needs no further round
 NEARBY = 64  # pixels around a mask, besides its own size, in which patches are looked for
+LINES_PULL, SKETCH_PULL = 0.25, 0.6  # see `inpaint_guided`; what a network draws deserves more trust than lines
 THIN = 10.0  # pixels; depth of a mask up to which the bundled network draws better than patches
 MIN_PARALLEL = 3000  # patches; with fewer, threads wait for each other longer than they work
 
@@ -92,8 +93,7 @@ class PatchMatch(ImageInpainter, Learned):
     scans: int = setting(2, "Scans of matching per round.", low=1, high=100)
     seed: int = setting(0, "Seed of the random search.", low=0, high=1_000_000)
 
-    known_weights: ClassVar[tuple[Weights, ...]] = (SKETCH, GUIDE, CURATION)  # see `CuratedPatches`
-    pull: ClassVar[float] = 0.25  # share of the way back to the guide after each round at its size, or it is forgotten
+    known_weights: ClassVar[tuple[Weights, ...]] = (SKETCH, CURATION)  # see `CuratedPatches`
 
     def margin(self, height: int, width: int) -> int:
         return NEARBY + max(height, width)
@@ -103,10 +103,14 @@ class PatchMatch(ImageInpainter, Learned):
         inpaint = partial(self._without_repeats, image, mask)
         return with_repeats(inpaint, image, mask) if self.repeats else inpaint()
 
-    def inpaint_curated(self, image: np.ndarray, mask: np.ndarray, sketch: InpaintImage = network_sketch) -> np.ndarray:
-        """As `inpaint_array`, by `CuratedPatches` along a sketch. Default: that of the bundled network."""
-        patches = partial(inpaint_array, CuratedPatches(self, sketch), image, mask)
+    def inpaint_curated(self, image: np.ndarray, mask: np.ndarray) -> np.ndarray:
+        """As `inpaint_array`, by `CuratedPatches`."""
+        patches = partial(inpaint_array, CuratedPatches(self), image, mask)
         return with_repeats(patches, image, mask) if self.repeats and mask.any() else patches()
+
+    def sketch(self, image: np.ndarray, mask: np.ndarray) -> np.ndarray:
+        """As `inpaint`, with little texture: what leads `CuratedPatches`."""
+        return network_sketch(image, mask)
 
     def _without_repeats(self, image: np.ndarray, mask: np.ndarray) -> np.ndarray:
         result, rest = bridge_lines(image, mask) if self.lines else (image, mask)
@@ -115,12 +119,18 @@ class PatchMatch(ImageInpainter, Learned):
         return self.inpaint_guided(result, rest, line_guide(result, rest) if self.lines else None, EXTRA_RADIUS)
 
     def inpaint_guided(
-        self, image: np.ndarray, mask: np.ndarray, guide: np.ndarray | None, extra_radius: int = 0
+        self,
+        image: np.ndarray,
+        mask: np.ndarray,
+        guide: np.ndarray | None,
+        extra_radius: int = 0,
+        pull: float = LINES_PULL,
     ) -> np.ndarray:
         """As `inpaint`; guide (h, w, 3): a guess of the whole image at a smaller size, which determines the structure.
 
         The largest size not larger than the guide is the first one, and there the guide counts like known pixels.
         extra_radius: pixels by which patches are larger at coarser sizes, where they may then correct the guide.
+        pull: share of the way back to the guide after each round at its size, 0 to 1; without it, that is forgotten.
         """
         radius = usable_radius(mask, self.radius)
         if radius == 0:
@@ -135,7 +145,7 @@ class PatchMatch(ImageInpainter, Learned):
         layer, search = layers[depth], _search(layers[depth], larger if depth > 0 else radius, radius, trust)
         guess = push_pull(layer.image, ~layer.mask) if guide is None else _guess(guide, layer, depth)
         matches = random_matches(search, self._seed(depth))
-        pull = 0.0 if guide is None else self.pull
+        pull = 0.0 if guide is None else pull
         guess, matches = self._rounds(
             layer, search, guess, matches, depth, self.coarsest_rounds, max(layer.shape), pull
         )
@@ -185,10 +195,12 @@ class PatchMatch(ImageInpainter, Learned):
 
 @dataclass(frozen=True)
 class CuratedPatches(ImageInpainter):
-    """What a `PatchMatch` finds along a sketch, `curated`; without repeats, which that network has not seen."""
+    """What a `PatchMatch` finds along its sketch, `curated`; without repeats, which that network has not seen.
+
+    Parts of the mask that are at most `THIN` keep the sketch.
+    """
 
     method: PatchMatch
-    sketch: InpaintImage
 
     def margin(self, height: int, width: int) -> int:
         return NEARBY + min(height, width)
@@ -199,11 +211,14 @@ class CuratedPatches(ImageInpainter):
             image, mask = bridge_lines(image, mask)
         if not mask.any():
             return image
-        lines = self.sketch(image, mask)
-        if self.sketch is network_sketch and distance_outside(mask).max() <= THIN:
+        lines = self.method.sketch(image, mask)
+        mask = parts_at(distance_outside(mask) > THIN, mask)
+        if not mask.any():
             return lines
+        image = pixels_where(mask, image, lines)
         guide = line_guide(image, mask, lines) if self.method.lines else None
-        return curated(np.clip(self.method.inpaint_guided(image, mask, guide, EXTRA_RADIUS), 0, 1), mask, lines)
+        patches = self.method.inpaint_guided(image, mask, guide, EXTRA_RADIUS, SKETCH_PULL)
+        return curated(np.clip(patches, 0, 1), mask, lines)
 
 
 def _search(layer: Layer, radius: int, smallest: int, trust: float) -> Search:

@@ -29,7 +29,6 @@ class GuidedPatchMatch(PatchMatch):
     device: str = setting("auto", "Device of the network: auto, cpu, cuda, cuda:1 ...")
 
     known_weights: ClassVar[tuple[Weights, ...]] = ()  # those of `structure`; it is not curated
-    pull: ClassVar[float] = 0.0  # `structure` tints plain surfaces
 
     def check_available(self) -> None:
         """See `Inpainter`."""
@@ -38,7 +37,7 @@ class GuidedPatchMatch(PatchMatch):
     def inpaint(self, image: np.ndarray, mask: np.ndarray) -> np.ndarray:
         """See `ImageInpainter`."""
         whole = np.where(mask[..., None], self._structure().inpaint(image, mask), image)
-        return self.inpaint_guided(image, mask, shrunk(whole, self.guide_size))
+        return self.inpaint_guided(image, mask, shrunk(whole, self.guide_size), pull=0)  # it tints plain surfaces
 
     def _structure(self) -> Structure:
         return Structure(weights=self.weights, device=self.device)

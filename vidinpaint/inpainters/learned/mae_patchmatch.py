@@ -1,7 +1,7 @@
 """PatchMatch led by a masked autoencoder, which has learned from a million photos how things go on.
 
-Lines are continued as for `patchmatch`. In deep parts of the mask the network then draws the shapes anew, and patches
-of the image give them texture. Thin masks get no network.
+It begins with `network_sketch`. In deep parts of the mask the autoencoder then draws the shapes anew, and patches of
+the image give them texture. Thin masks keep the sketch.
 
 When to use: large masks that no frame looks behind, across people, vehicles or buildings. Cost: that of `patchmatch`,
 one or two seconds for each region, and 1 GB of memory. Sources: He 2022, Masked Autoencoders Are Scalable Vision
@@ -15,7 +15,6 @@ from typing import ClassVar
 import numpy as np
 
 from vidinpaint.core.settings import setting
-from vidinpaint.inpainters.exemplar.line_guide import corrected_lines
 from vidinpaint.inpainters.exemplar.patchmatch import PatchMatch
 from vidinpaint.inpainters.exemplar.plain_bars import continue_bars
 from vidinpaint.inpainters.learned.predicted_shapes import with_predicted_shapes
@@ -47,7 +46,6 @@ class MaePatchMatch(PatchMatch):
     device: str = setting("auto", "Device of the network: auto, cpu, cuda, cuda:1 ...")
 
     known_weights: ClassVar[tuple[Weights, ...]] = (VIT_MAE_BASE,)
-    pull: ClassVar[float] = 0.6  # its shapes deserve more trust than lines
 
     def check_available(self) -> None:
         """See `Inpainter`."""
@@ -59,10 +57,11 @@ class MaePatchMatch(PatchMatch):
         self.check_available()
         if self.lines:
             image, mask = continue_bars(image, mask)
-        return self.inpaint_curated(image, mask, self._shapes)
+        return self.inpaint_curated(image, mask)
 
-    def _shapes(self, image: np.ndarray, mask: np.ndarray) -> np.ndarray:
-        return with_predicted_shapes(corrected_lines(image, mask), mask, self._predicted, self.views, self.seed)
+    def sketch(self, image: np.ndarray, mask: np.ndarray) -> np.ndarray:
+        """See `PatchMatch`."""
+        return with_predicted_shapes(super().sketch(image, mask), mask, self._predicted, self.views, self.seed)
 
     def _predicted(self, picture: np.ndarray, shown: np.ndarray) -> np.ndarray:
         import torch

@@ -1,29 +1,11 @@
-"""Examples for `train_guide.py`: pieces of photos at any scale, whose masks are inpainted along their lines.
-
-    python benchmarks/guide_examples.py FOLDER [--shared ../shared] [--count 16000] [--seed 0] [--held-out]
-
-Files are float16 (16, 88, 88, 14): what the network is given, and what it should return. No clip is used. Otherwise
-as `mark_examples.py`.
-"""
+"""Pieces of photos at any scale, and masks for them: what the examples of several networks are made of."""
 
 from functools import cache
 from pathlib import Path
 
 import cv2
 import numpy as np
-from mark_examples import TOGETHER, write_examples
 from numpy.random import Generator
-from text_scenes import Sources
-
-from vidinpaint.inpainters.correction import network_input
-from vidinpaint.inpainters.exemplar.line_guide import along_lines
-from vidinpaint.numerics.laplace import push_pull
-
-SIDE = 88  # pixels
-SMALLEST, LARGEST = 5, 32  # pixels, of the shorter side of a mask
-MASKED = 0.12, 0.32  # share of a picture from which on no further mask is added
-LETTERS = 0.2  # share of the pictures whose masks are text
-COLLAGES = 0.3  # share of the pictures with shapes on them: photos have few of the clear outlines of rooms and cartoons
 
 
 @cache
@@ -73,26 +55,3 @@ def collage(random: Generator, photos: list[np.ndarray], height: int, width: int
         cover = shape(random, height, width, random.uniform(6, 60))[..., None] / np.float32(255) if layer else 1
         picture += cover * (one[0, 0] + random.random() ** 2 * (one - one[0, 0]) - picture)
     return picture
-
-
-def example(random: Generator, photos: list[np.ndarray], height: int, width: int) -> np.ndarray:
-    """float32 (height, width, 14): what the network is given, and what it should return."""
-    truth = (collage if random.random() < COLLAGES else piece)(random, photos, height, width)
-    mask, enough = np.zeros((height, width), bool), random.uniform(*MASKED)
-    draw = letters if random.random() < LETTERS else shape
-    while mask.mean() < enough:
-        more = mask | (draw(random, height, width, random.uniform(SMALLEST, LARGEST)) > 127)
-        mask = more if more.mean() < 0.5 else mask
-    lines = along_lines(np.ascontiguousarray(truth * ~mask[..., None]), mask)
-    given, unit = network_input(lines, push_pull(lines, ~mask), mask)
-    return np.dstack([given, (truth - lines) / unit])
-
-
-def examples(random: Generator, found: Sources) -> np.ndarray:
-    """What one file holds."""
-    photos = list(map(read_photo, found.photos))
-    return np.array([example(random, photos, SIDE, SIDE) for _ in range(TOGETHER)], np.float16)
-
-
-if __name__ == "__main__":
-    write_examples(examples, __doc__)

@@ -35,7 +35,7 @@ def test_round_outlines_come_out_better_than_in_a_smooth_fill(zoom: int) -> None
 def test_one_colour_stays(grey: float) -> None:
     picture, mask = np.full((50, 61, 3), grey, np.float32), np.zeros((50, 61), bool)
     mask[10:28, 20:] = True
-    assert np.abs(network_sketch(picture * ~mask[..., None], mask) - picture).max() < 1 / 255
+    assert np.abs(network_sketch(picture * ~mask[..., None], mask) - picture).max() < 1e-4
 
 
 def test_only_deep_parts_of_a_mask_get_patches() -> None:

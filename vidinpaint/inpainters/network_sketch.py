@@ -26,4 +26,5 @@ def network_sketch(image: np.ndarray, mask: np.ndarray) -> np.ndarray:
     small = no_deeper(whole, DEPTH)
     smooth = smooth_interpolation(small.image[None], small.mask[None], ROUGH)[0]
     drawn = smooth + correction(SKETCH, smooth, smooth, small.mask, MARGIN, STRIDE)
-    return enlarged(np.clip(drawn, 0, 1), whole)
+    darkest, brightest = smooth.min(0).min(0), smooth.max(0).max(0)  # it would tint a plain picture
+    return enlarged(np.clip(drawn, darkest, brightest), whole)

@@ -6,10 +6,9 @@ Files are float16 (16, 120, 120, 18): what the network is given, what it should 
 first two. Otherwise as `mark_examples.py`.
 """
 
-import cv2
 import numpy as np
 from mark_examples import TOGETHER, write_examples
-from photo_pieces import collage, piece, read_photo, shape
+from photo_pieces import as_filmed, collage, piece, read_photo, shape
 from text_scenes import Random, Sources
 
 from vidinpaint.core.window import Box
@@ -31,15 +30,6 @@ def random_mask(random: Random) -> np.ndarray:
     while mask[KEPT.slices].mean() < enough:
         mask[KEPT.slices] |= shape(random, KEPT.height, KEPT.width, random.uniform(2 * THIN, largest)) > 127
     return mask
-
-
-def as_filmed(random: Random, photos: list[np.ndarray], height: int, width: int) -> np.ndarray:
-    """As `piece`, but enlarged, more so in one direction, and compressed."""
-    enlargement = random.uniform(1, 2) * random.uniform(1, 1.6, 2)
-    small = piece(random, photos, *np.int32((height, width) / enlargement).tolist())
-    large = np.uint8(255 * cv2.resize(small, (width, height), interpolation=cv2.INTER_CUBIC).clip(0, 1) + 0.5)
-    stored = cv2.imencode(".webp", large[..., ::-1], [cv2.IMWRITE_WEBP_QUALITY, int(random.integers(60, 100))])[1]
-    return np.asarray(cv2.imdecode(stored, cv2.IMREAD_COLOR_RGB) / np.float32(255))
 
 
 def example(random: Random, photos: list[np.ndarray]) -> np.ndarray:

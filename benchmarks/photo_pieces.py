@@ -28,6 +28,15 @@ def piece(random: Generator, photos: list[np.ndarray], height: int, width: int) 
     return picture[..., random.permutation(3) if random.random() < 0.4 else slice(None)] ** random.uniform(0.7, 1.4)
 
 
+def as_filmed(random: Generator, photos: list[np.ndarray], height: int, width: int) -> np.ndarray:
+    """As `piece`, but enlarged, more so in one direction, and compressed."""
+    enlargement = random.uniform(1, 2) * random.uniform(1, 1.6, 2)
+    small = piece(random, photos, *np.int32((height, width) / enlargement).tolist())
+    large = np.uint8(255 * cv2.resize(small, (width, height), interpolation=cv2.INTER_CUBIC).clip(0, 1) + 0.5)
+    stored = cv2.imencode(".webp", large[..., ::-1], [cv2.IMWRITE_WEBP_QUALITY, int(random.integers(60, 100))])[1]
+    return np.asarray(cv2.imdecode(stored, cv2.IMREAD_COLOR_RGB) / np.float32(255))
+
+
 def shape(random: Generator, height: int, width: int, side: float) -> np.ndarray:
     """uint8 (height, width), 0 to 255: a box, an ellipse or a polygon about `side` pixels across, anywhere."""
     kind, radii = random.integers(4), random.permutation([side / 2, side / 2 * 3 ** random.random() ** 2])

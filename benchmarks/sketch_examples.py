@@ -2,9 +2,8 @@
 
 import cv2
 import numpy as np
-from curation_examples import as_filmed
 from numpy.random import Generator
-from photo_pieces import collage, letters, piece, shape
+from photo_pieces import as_filmed, collage, letters, piece, shape
 
 from vidinpaint.inpainters.correction import MAX_DEPTH
 from vidinpaint.numerics.laplace import ROUGH, smooth_interpolation

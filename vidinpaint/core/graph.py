@@ -228,6 +228,12 @@ class Graph:
             if hasattr(stage, "check_available"):
                 stage.check_available()
 
+    def check_devices(self) -> None:
+        """As `check_available`, for devices; only a machine that computes windows needs those, none that plans them."""
+        for stage in self.stages.values():
+            if hasattr(stage, "check_devices"):
+                stage.check_devices()
+
     def resolved(self) -> Table:
         """Settings that depend on this machine, such as which weights are installed, fixed for all other machines.
 

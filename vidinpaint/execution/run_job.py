@@ -73,6 +73,8 @@ def run_job(
     workers   None for the runners of this process
     debug     folder for debug images, or None
     """
+    if job.needs and job.runner != "ray":
+        job.graph().check_devices()
     clear_abandoned()
     with (
         output_lock(job.output),

@@ -38,7 +38,7 @@ from vidinpaint.propagation.propagate import propagate
 from vidinpaint.propagation.synthesise import synthesise_remaining
 from vidinpaint.propagation.thin_parts import are_strokes, come_and_go
 from vidinpaint.weights.catalogue import portable
-from vidinpaint.weights.running import hardware_for
+from vidinpaint.weights.running import check_devices_of, hardware_for
 
 MARGIN = 64  # pixels around what is unknown in which things may move
 NEARLY_ALL = 0.75  # of a crop: copying a larger part takes as long as it saves, and more memory
@@ -92,6 +92,11 @@ class EstimateFlow(Settings):
     def method_classes(self) -> dict[str, type]:
         """Every flow method, by the name under which `options` may hold its settings."""
         return {name: load("flow_methods", name) for name in names("flow_methods")}
+
+    def check_devices(self) -> None:
+        """See `Graph.check_devices`."""
+        if self.method != AUTO:
+            check_devices_of(self._build_method(self.method))
 
     @property
     def needs(self) -> str:

@@ -15,7 +15,7 @@ from vidinpaint.inpainters.exemplar.plain_bars import continue_bars
 from vidinpaint.inpainters.interface import ImageInpainter, VideoInpainter, inpaint_array
 from vidinpaint.inpainters.pde.coherence import Coherence
 from vidinpaint.inpainters.pde.harmonic import Harmonic
-from vidinpaint.weights.running import hardware_for
+from vidinpaint.weights.running import check_devices_of, hardware_for
 
 Options = Mapping[str, Mapping[str, Any]]
 
@@ -35,6 +35,10 @@ class UsesInpainters(Settings):
         """See `Graph.check_available`."""
         for inpainter in self._chosen():
             inpainter.check_available()
+
+    def check_devices(self) -> None:
+        """See `Graph.check_devices`."""
+        check_devices_of(*self._chosen())
 
     @property
     def needs(self) -> str:

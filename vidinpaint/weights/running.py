@@ -52,6 +52,13 @@ def device_named(name: str) -> "torch.device":
     return device
 
 
+def check_devices_of(*methods: object) -> None:
+    """Raise a SettingError if the `device` of one of these methods does not exist here."""
+    for name in {getattr(method, "device", "auto") for method in methods} - {"auto", "cpu"}:
+        require_torch()
+        device_named(name)
+
+
 def hardware_for(*methods: object) -> str:
     """What a stage with these methods `needs` (see `Graph.needs`): "gpu" if the `device` of one names a GPU, or ""."""
     return "gpu" if any(str(getattr(method, "device", "")).startswith("cuda") for method in methods) else ""

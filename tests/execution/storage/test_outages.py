@@ -7,7 +7,9 @@ from typing import Any
 import pytest
 
 from tests.execution.batch.batches import MASK, clips
+from vidinpaint.core.errors import WorkerError
 from vidinpaint.execution.jobs.job import Job
+from vidinpaint.execution.jobs.node_requirements import NodeRequirements
 from vidinpaint.execution.jobs.worker import Failed, Planned, Task, Worker
 from vidinpaint.execution.storage.outages import INTERVAL, LONGEST
 
@@ -19,6 +21,7 @@ class Store:
     task: Task
     now: float = 1.0
     back: float = 0.0
+    error: type[Exception] = ConnectionError
 
     def sleep(self, seconds: float) -> None:
         self.now += seconds
@@ -33,7 +36,7 @@ def store(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Store:
 
     def connect(url: str, **options: Any) -> Any:
         if store.now < store.back:
-            raise ConnectionError("no route")
+            raise store.error()
         return url_to_fs(url, **options)
 
     monkeypatch.setattr(core, "url_to_fs", connect)
@@ -57,3 +60,17 @@ def test_a_store_that_stays_away_is_waited_for_once(store: Store) -> None:
         assert isinstance(answer, Failed)
         assert not answer.retry
     assert LONGEST < store.now <= LONGEST + 2 * INTERVAL
+
+
+def test_a_node_that_starts_meanwhile_is_not_left_out(store: Store, tmp_path: Path) -> None:
+    store.back = 60
+    NodeRequirements({}, {}, f"file://{tmp_path}/in")(None)
+    assert store.now >= store.back
+
+
+@pytest.mark.parametrize("error", [PermissionError, type("NoCredentialsError", (Exception,), {})])
+def test_a_node_that_is_not_let_in_is_left_out_at_once(store: Store, tmp_path: Path, error: type[Exception]) -> None:
+    store.back, store.error = 1e9, error
+    with pytest.raises(WorkerError, match=error.__name__):
+        NodeRequirements({}, {}, f"file://{tmp_path}/in")(None)
+    assert store.now == 1

@@ -117,6 +117,16 @@ def test_a_clip_is_refused_at_once_although_this_one_needs_no_synthesis(setting:
         vidinpaint.inpaint(frames, masks, settings=[f"{setting}=lama"])
 
 
+@pytest.mark.parametrize(
+    "settings",
+    [["inpaint.method=structure", "method.structure.device=cuda:99"], ["flow.method=raft", "flow.raft.device=cuda:99"]],
+)
+def test_a_missing_gpu_is_named_before_the_clip_is_read(settings: list[str], tmp_path: Path) -> None:
+    (tmp_path / "empty.mp4").touch()
+    with pytest.raises(SettingError, match="an existing GPU"):
+        vidinpaint.inpaint(tmp_path / "empty.mp4", "0,0,8,8", tmp_path / "out.mp4", settings=settings)
+
+
 def test_without_torch_one_line_says_how_to_install_it(
     small_weights: dict[str, dict[str, Any]], monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -13,6 +13,7 @@ from vidinpaint.core.errors import VidinpaintError, WorkerError
 from vidinpaint.execution.checkpoints.fingerprint import program
 from vidinpaint.execution.jobs.job import Job, split_mask
 from vidinpaint.execution.jobs.worker import Failed
+from vidinpaint.execution.storage.outages import Outages
 from vidinpaint.execution.storage.places import exists, is_url
 
 SAMPLES = 8  # jobs whose inputs are looked for
@@ -48,6 +49,8 @@ class NodeRequirements:
             return
         self._check_program()
         try:
+            if answer is None:  # after a task, the worker has waited
+                self._wait_for_stores()
             self._check_inputs()
             self._check_results()
         except VidinpaintError as error:  # such as a store that does not let this node in
@@ -58,6 +61,10 @@ class NodeRequirements:
             if (own := program().get(name, "")) != version:
                 remedy = "Install the same versions of all packages on all nodes."
                 raise WorkerError(f"{name} as the driver has it ({version[:16]})", own[:16] or "none", remedy)
+
+    def _wait_for_stores(self) -> None:
+        places = self.written, *(places[0] for places in self.inputs.values() if places)
+        Outages().is_over([place for place in places if is_url(place)])
 
     def _check_inputs(self) -> None:
         for kind, places in self.inputs.items():

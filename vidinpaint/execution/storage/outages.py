@@ -1,5 +1,6 @@
 """`Outages`: waits for object stores that cannot be reached for a while."""
 
+import logging
 from collections.abc import Sequence
 from time import monotonic, sleep
 
@@ -7,6 +8,8 @@ from vidinpaint.core.errors import StorageError
 from vidinpaint.execution.storage.places import exists
 
 LONGEST, INTERVAL = 300.0, 5.0  # seconds of waiting, and between two tries
+LASTING = PermissionError, ImportError, ValueError  # no right, no package, no such protocol: waiting does not help
+log = logging.getLogger(__name__)
 
 
 class Outages:
@@ -18,7 +21,9 @@ class Outages:
     def is_over(self, urls: Sequence[str]) -> bool:
         """Whether the stores of these URLs answer, at the latest `LONGEST` seconds after they first did not."""
         while not all(map(_answers, urls)):
-            self._since = self._since or monotonic()
+            if self._since is None:
+                self._since = monotonic()
+                log.warning("the store of %s does not answer; waiting for up to %.0f s", urls[0], LONGEST)
             if monotonic() - self._since > LONGEST:
                 return False
             sleep(INTERVAL)
@@ -31,8 +36,9 @@ class Outages:
 
 
 def _answers(url: str) -> bool:
+    """A refusal is an answer, too. Each protocol has its own error for missing credentials."""
     try:
         exists(url)
-    except StorageError:
-        return False
+    except StorageError as error:
+        return isinstance(error.__cause__, LASTING) or "Credentials" in type(error.__cause__).__name__
     return True

@@ -120,7 +120,7 @@ def test_frames_that_fit_into_memory_are_decoded_once_for_a_search(
     monkeypatch.setattr(kept_frames, "free_memory", lambda: free)
     write(tmp_path / "plain.mp4", CLIPS["plain.mp4"])
     search(tmp_path / "plain.mp4", None, [MaskSpec(Thorough())], None, None, Fraction(25), False, False, None)
-    assert len(seeks) == passes
+    assert seeks.count(0) == passes
 
 
 def test_what_stays_takes_the_memory_of_one_frame() -> None:

@@ -104,6 +104,29 @@ def test_overlapping_windows_decode_nothing_twice(tmp_path, monkeypatch):
         assert len(seeks) == 1
 
 
+@pytest.mark.parametrize("name", [name for name in CLIPS if name != "mpeg2.mpg"])
+def test_single_frames_far_apart_equal_reading_in_order(tmp_path, name):
+    write(tmp_path / name, CLIPS[name])
+    with open_reader(tmp_path / name) as reader:
+        pts = scan(reader)
+        whole = reader.read(pts, 0, 60)
+    with open_reader(tmp_path / name) as reader:
+        for t in 0, 19, 20, 39, 59:
+            assert_same_planes(reader.read(pts, t, t + 1), whole.cut(t, t + 1))
+
+
+@pytest.mark.parametrize(("group", "later", "seeks"), [(20, 45, 1), (20, 19, 0), (5, 6, 0), (250, 190, 0)])
+def test_only_a_key_frame_far_ahead_is_sought(tmp_path, monkeypatch, group, later, seeks):
+    options = B_FRAMES | {"g": str(group), "sc_threshold": "0"}
+    write(tmp_path / "clip.mp4", Recipe(pts=range(0, 200 * 512, 512), options=options))
+    with open_reader(tmp_path / "clip.mp4") as reader:
+        pts, sought, seek = scan(reader), [], reader._decoder.from_before
+        reader.read(pts, 0, 1)
+        monkeypatch.setattr(reader._decoder, "from_before", lambda pts: sought.append(pts) or seek(pts))
+        reader.read(pts, later, later + 1)
+    assert len(sought) == seeks
+
+
 def test_a_range_is_half_open_and_counts_from_the_first_frame(tmp_path):
     path = tmp_path / "late.mp4"
     write(path, CLIPS["late.mp4"])

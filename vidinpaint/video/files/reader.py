@@ -28,7 +28,6 @@ from vidinpaint.video.pixels.planes import Layout, fits, layout_of, planes_of
 from vidinpaint.video.thumbnails import ScannedFrame
 
 _log = logging.getLogger(__name__)
-_MAX_GAP_SECONDS = 5  # decoding through a shorter gap costs less than seeking to a key frame
 
 
 class FileReader:
@@ -241,8 +240,8 @@ class FileReader:
 
     def _frame_at(self, pts: int) -> av.VideoFrame:
         """The frame with exactly this time stamp: by decoding on, by seeking, or by decoding from the start."""
-        ahead = (pts - self._position) * self.info.time_base
-        if self._frames is not None and 0 < ahead <= _MAX_GAP_SECONDS and (found := self._decode_until(pts)):
+        is_near = pts > self._position and not self._clock.has_shortcut(self._position, pts)
+        if self._frames is not None and is_near and (found := self._decode_until(pts)):
             return found
         with decoding_errors(self.info.path, "Repair the file, or take a part of it with --end."):
             self._frames = self._decoder.from_before(pts)

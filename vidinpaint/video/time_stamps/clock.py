@@ -13,6 +13,8 @@ from av.stream import Stream
 from vidinpaint.video.files.demuxing import packets_of
 from vidinpaint.video.time_stamps.jumps import Part
 
+SEEK_COST = 8  # frames that are decoded in the time of a seek, after which the decoder's threads start again
+
 
 @dataclass(frozen=True, eq=False)
 class Clock:
@@ -29,6 +31,7 @@ class Clock:
     in_decoding_order  its time stamps follow the order of decoding, although frames are shown in another order
     unreadable         number of places in the file that cannot be read
     keys               int64 (K, 2): corrected time stamp and byte position of key frames, where needed for seeking
+    key_stamps         int64 (K,), increasing: corrected time stamps of all key frames
     """
 
     video: int
@@ -42,11 +45,17 @@ class Clock:
     unreadable: int = 0
     end: int = 0
     keys: np.ndarray = field(default_factory=lambda: np.empty((0, 2), np.int64))
+    key_stamps: np.ndarray = field(default_factory=lambda: np.empty(0, np.int64))
 
     @property
     def may_seek(self) -> bool:
         """Whether reading may start at a key frame: not where time stamps follow from the packets before."""
         return not (self.counted or self.in_decoding_order or (self.parts and not len(self.keys)))
+
+    def has_shortcut(self, position: int, pts: int) -> bool:
+        """Whether seeking leads from one frame to a later one sooner than decoding all between them."""
+        first, stop = np.searchsorted(self.key_stamps, [position + SEEK_COST * self.step, pts], "right")
+        return self.may_seek and bool(first < stop)
 
     def is_unique(self, pts: int) -> bool:
         """Whether at most one packet of the video has this time stamp."""

@@ -59,6 +59,7 @@ def _read(path: str, _state: tuple[int, int] | None) -> Clock:
         clock = Clock(
             video.index, zero, stamps, step, parts, undated=not dated.any(), unreadable=failures, end=ends[video.index]
         )
+        clock = replace(clock, key_stamps=np.sort(stamps[keys[dated | timed] > 0]))
         if parts and container.format.name in _SEEK_BY_BYTES:
             clock = replace(clock, keys=np.stack([stamps, positions], 1)[keys > 0])
         in_order = bool((np.diff(stamps) >= 0).all())

@@ -2,6 +2,7 @@
 
 import os
 from pathlib import Path
+from threading import get_ident
 
 import cv2
 import numpy as np
@@ -9,7 +10,7 @@ import pytest
 import torch
 
 from vidinpaint.core.errors import SettingError, WeightsError
-from vidinpaint.flow.raft import Raft
+from vidinpaint.flow.raft import Raft, _runner
 from vidinpaint.networks.raft import Raft as Net
 from vidinpaint.weights.loading import save_weights
 
@@ -81,6 +82,23 @@ def test_flow_of_a_pair_is_the_same_in_any_window_and_on_any_number_of_threads(f
     again, _ = method.estimate(shown, every(4))
     torch.set_num_threads(before)
     np.testing.assert_array_equal(again, whole)
+
+
+def test_the_batches_of_a_gpu_give_the_same_flow_in_the_calling_thread(
+    files: dict[str, str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    shown, wanted = frames(7, 40, 50), np.arange(6) != 1
+    method, calls, both_ways = Raft(files["small"], iterations=2, batch=3, refinement=0), [], Net.both_ways
+    singly = method.estimate(shown, wanted)
+
+    def noted(network: Net, frames: torch.Tensor, pairs: torch.Tensor, iterations: int) -> tuple[torch.Tensor, ...]:
+        calls.append((len(pairs), get_ident()))
+        return both_ways(network, frames, pairs, iterations)
+
+    monkeypatch.setattr(Net, "both_ways", noted)
+    monkeypatch.setattr(_runner(method, method.path, method.path.stat().st_mtime_ns), "_on_cpu", False)
+    np.testing.assert_allclose(method.estimate(shown, wanted), singly, atol=1e-3)
+    assert calls == [(3, get_ident()), (2, get_ident())]
 
 
 def test_pairs_that_are_not_wanted_stay_zero(files: dict[str, str]) -> None:

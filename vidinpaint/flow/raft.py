@@ -4,10 +4,11 @@ Teed, Deng 2020, RAFT: Recurrent All-Pairs Field Transforms for Optical Flow. Th
 of the size and interpolates it; a variational method then fits it to the pixels (`variational_refinement.py`).
 
 On a CPU the network computes each pair alone and on one thread, several pairs in parallel, so that the flow of a pair
-does not depend on its window or on the number of threads. On a GPU it computes one batch of pairs at a time, while
-other threads prepare and refine theirs.
+does not depend on its window or on the number of threads. On a GPU it computes batches of pairs, all in the calling
+thread: a new thread would first have to make cuDNN's plans for all convolutions again.
 """
 
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import nullcontext
 from dataclasses import dataclass
@@ -24,7 +25,7 @@ from vidinpaint.core.settings import setting
 from vidinpaint.flow.dis import grey_levels
 from vidinpaint.flow.interface import FlowMethod
 from vidinpaint.flow.variational_refinement import refined
-from vidinpaint.numerics.threads import one_opencv_thread
+from vidinpaint.numerics.threads import in_threads, one_opencv_thread
 from vidinpaint.weights.catalogue import Learned, Weights, find, own_weights
 from vidinpaint.weights.running import device_named, require_torch
 
@@ -89,35 +90,26 @@ class Raft(FlowMethod, Learned):
         run = _runner(self, self.path, self.path.stat().st_mtime_ns)
         forward = np.zeros((*wanted.shape, *frames.shape[1:3], 2), np.float32)
         backward = np.zeros_like(forward)
+        rounds = run.rounds if self.refinement < 0 else self.refinement
 
         def estimate_pairs(pairs: np.ndarray) -> None:
-            both = run(frames, pairs)
-            forward[pairs], backward[pairs] = self._refined(frames, pairs, *both, run.rounds)
+            forward[pairs], backward[pairs] = run(frames, pairs)
+
+        def refine(pair: int) -> None:
+            first, second = grey_levels(frames[pair]), grey_levels(frames[pair + 1])
+            forward[pair] = refined(first, second, forward[pair], rounds)
+            backward[pair] = refined(second, first, backward[pair], rounds)
 
         pairs = np.flatnonzero(wanted)
-        pixels = min(self.largest, frames.shape[1] * frames.shape[2])
-        workers = run.workers(pixels)
-        groups = np.split(pairs, range(run.batch, len(pairs), run.batch)) if len(pairs) else []
-        with one_opencv_thread(), ThreadPoolExecutor(workers, initializer=_one_torch_thread) as pool:
-            list(pool.map(estimate_pairs, groups))
-        return forward, backward
-
-    def _refined(
-        self, frames: np.ndarray, pairs: np.ndarray, forward: np.ndarray, backward: np.ndarray, default_rounds: int
-    ) -> tuple[np.ndarray, np.ndarray]:
-        """Both flows float32 (P, H, W, 2) of some pairs, after variational refinement."""
-        rounds = default_rounds if self.refinement < 0 else self.refinement
-        for p, ahead, behind in zip(pairs, forward, backward):
-            first, second = grey_levels(frames[p]), grey_levels(frames[p + 1])
-            ahead[:] = refined(first, second, ahead, rounds)
-            behind[:] = refined(second, first, behind, rounds)
+        with one_opencv_thread():
+            run.in_batches(estimate_pairs, pairs, min(self.largest, frames.shape[1] * frames.shape[2]))
+        in_threads(refine, pairs.tolist() if rounds else [])
         return forward, backward
 
 
 class _Runner:
     """A network on its device: (frames float32 (T, H, W, 3), pairs int64 (P,)) -> flow both ways, float32 (P, H, W, 2).
 
-    batch     pairs at a time
     rounds    default variational rounds for the network
     """
 
@@ -125,13 +117,17 @@ class _Runner:
         self._settings, self._network, self._device = settings, network, device
         self._on_cpu = device.type == "cpu"
         self._turn = nullcontext() if self._on_cpu else Lock()
-        self.batch: int = 1 if self._on_cpu else settings.batch
         self.rounds = REFINEMENT if network.mask_predictor is None else 0
 
-    def workers(self, pixels: int) -> int:
-        """How many threads may call it at once, with frames of so many pixels."""
-        threads: int = numba.get_num_threads()
-        return max(1, min(threads, int(MAX_MEMORY / (PAIR_BYTES * pixels**2)))) if self._on_cpu else threads
+    def in_batches(self, function: Callable[[np.ndarray], None], pairs: np.ndarray, pixels: int) -> None:
+        """Call the function for some of the pairs at a time, as suits the device and frames of so many pixels."""
+        if self._on_cpu:
+            workers = max(1, min(numba.get_num_threads(), int(MAX_MEMORY / (PAIR_BYTES * pixels**2))))
+            with ThreadPoolExecutor(workers, initializer=_one_torch_thread) as pool:
+                list(pool.map(function, pairs[:, None]))
+        else:
+            for first in range(0, len(pairs), self._settings.batch):
+                function(pairs[first : first + self._settings.batch])
 
     def __call__(self, frames: np.ndarray, pairs: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
         import torch
@@ -144,7 +140,7 @@ class _Runner:
             shown = torch.from_numpy(batch).to(self._device).permute(0, 3, 1, 2) * 2 - 1
             places = torch.from_numpy(np.searchsorted(numbers, pairs)).to(self._device)
             found = self._network.both_ways(shown, places, self._settings.iterations)
-        ahead, behind = (flow.permute(0, 2, 3, 1).cpu().numpy()[(slice(None), *inside)] for flow in found)
+        ahead, behind = (flow.permute(0, 2, 3, 1).contiguous().cpu().numpy()[:, *inside] for flow in found)
         return _resized(ahead, height, width), _resized(behind, height, width)
 
 

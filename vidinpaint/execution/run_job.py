@@ -33,7 +33,7 @@ RUNNERS = {"serial": run_serial, "threads": run_threads}
 
 
 def check_job(job: Job, debug: str | Path | None) -> None:
-    """Raise VidinpaintError, before any work is done, for an unsuitable runner or a place that cannot be written."""
+    """Raise VidinpaintError, before any work is done, for an unsuitable runner, device or place to write to."""
     if job.runner not in (*RUNNERS, *POOLS):
         raise SettingError("a runner", repr(job.runner), choose(job.runner, [*RUNNERS, *POOLS]))
     parse_rate(job.rate)
@@ -50,6 +50,8 @@ def check_job(job: Job, debug: str | Path | None) -> None:
         raise SettingError("a video file as output, to keep its work folder", "an array or a folder", "Omit keep_work.")
     if job.runner in POOLS:
         _check_for_workers(job, debug)
+    if job.needs and job.runner != "ray":  # whose workers may have what this machine lacks
+        job.graph().check_devices()
     check_output_place(job)
 
 
@@ -73,8 +75,6 @@ def run_job(
     workers   None for the runners of this process
     debug     folder for debug images, or None
     """
-    if job.needs and job.runner != "ray":
-        job.graph().check_devices()
     clear_abandoned()
     with (
         output_lock(job.output),

@@ -13,7 +13,7 @@ from av.stream import Stream
 from vidinpaint.video.files.demuxing import packets_of
 from vidinpaint.video.time_stamps.jumps import Part
 
-SEEK_COST = 8  # frames that are decoded in the time of a seek, after which the decoder's threads start again
+SEEK_COST = 8  # frames that a seek must save, since the decoder's threads start again after it; an estimate
 
 
 @dataclass(frozen=True, eq=False)

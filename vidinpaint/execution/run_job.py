@@ -18,7 +18,7 @@ from vidinpaint.execution.jobs.clip_session import ClipSession
 from vidinpaint.execution.jobs.job import Job
 from vidinpaint.execution.jobs.output_place import check_output_place, output_lock
 from vidinpaint.execution.jobs.scheduler import Scheduler
-from vidinpaint.execution.jobs.worker_options import POOLS, WorkerOptions, open_pool
+from vidinpaint.execution.jobs.worker_options import POOLS, WorkerOptions, check_devices, open_pool
 from vidinpaint.execution.runners.serial import run_serial
 from vidinpaint.execution.runners.threads import run_threads
 from vidinpaint.execution.storage.folder import open_folder
@@ -50,8 +50,7 @@ def check_job(job: Job, debug: str | Path | None) -> None:
         raise SettingError("a video file as output, to keep its work folder", "an array or a folder", "Omit keep_work.")
     if job.runner in POOLS:
         _check_for_workers(job, debug)
-    if job.needs and job.runner != "ray":  # whose workers may have what this machine lacks
-        job.graph().check_devices()
+    check_devices([job], job.runner)
     check_output_place(job)
 
 

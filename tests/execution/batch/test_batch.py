@@ -189,3 +189,11 @@ def test_links_do_not_lead_out_of_the_folder(tmp_path: Path) -> None:
     assert (away / "file.mp4").read_text() == "precious"  # the link was replaced, not followed
     assert not (out / "00.mp4").is_symlink()
     assert [path.name for path in away.iterdir()] == ["file.mp4"]
+
+
+def test_a_missing_gpu_is_refused_before_any_clip(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    clips(tmp_path / "in", 2)
+    on_gpu = ["--flow", "raft", "--set", "flow.raft.device=cuda:99"]
+    assert main(["batch", str(tmp_path / "in" / "*.mp4"), "--mask", MASK, "-o", str(tmp_path / "out"), *on_gpu]) == 2
+    assert "an existing GPU" in capsys.readouterr().err
+    assert not (tmp_path / "out").exists()

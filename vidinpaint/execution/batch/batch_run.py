@@ -18,7 +18,7 @@ from vidinpaint.execution.batch.summary import Line, to_csv, to_html, totals
 from vidinpaint.execution.batch.validation import BatchEntry, Defaults, validated_jobs
 from vidinpaint.execution.jobs.job_state import JobState
 from vidinpaint.execution.jobs.scheduler import Scheduler
-from vidinpaint.execution.jobs.worker_options import WorkerOptions, open_pool
+from vidinpaint.execution.jobs.worker_options import WorkerOptions, check_devices, open_pool
 from vidinpaint.execution.runners.ray_metrics import RayMetrics
 from vidinpaint.execution.storage.places import find, join, name_of
 from vidinpaint.execution.storage.temporary_folder import clear_abandoned
@@ -89,6 +89,7 @@ def run_batch(
         raise SettingError("a folder for the results", "none", "Name one with -o.")
     entries = validated_jobs(rows, layout, defaults, source)
     jobs = [entry.job for entry in entries]
+    check_devices(jobs, workers.runner)
     if defaults.share_mark:
         check_sharing(jobs)
     layout.make()  # a list with mistakes leaves no folder behind

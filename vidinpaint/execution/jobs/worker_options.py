@@ -54,6 +54,13 @@ class WorkerOptions:
             raise SettingError("a stall time of at least 1 s", f"{self.stall:g}", "Allow more than one window takes.")
 
 
+def check_devices(jobs: Sequence[Job], runner: str) -> None:
+    """Raise SettingError if a job names a GPU that does not exist; not on Ray, whose nodes may have one."""
+    if runner != "ray":
+        for job in {(job.pipeline, repr(job.settings)): job for job in jobs if job.needs}.values():
+            job.graph().check_devices()
+
+
 @contextmanager
 def open_pool(
     options: WorkerOptions, jobs: Sequence[Job], factory: WorkerFactory = WORKER, written: str = ""

@@ -13,7 +13,7 @@ from av.stream import Stream
 from vidinpaint.video.files.demuxing import packets_of
 from vidinpaint.video.time_stamps.jumps import Part
 
-SEEK_COST = 8  # frames that a seek must save, since the decoder's threads start again after it; an estimate
+SEEK_COST = 8  # frames that a seek must save, since the decoder's threads start again; 4 and 16 were no faster
 
 
 @dataclass(frozen=True, eq=False)

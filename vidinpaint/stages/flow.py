@@ -24,6 +24,7 @@ from vidinpaint.flow.downscaling import (
     longest_side,
 )
 from vidinpaint.flow.estimate import Guess, corrected_flow, first_flow, refined_flow
+from vidinpaint.flow.followed_things import block_followed_things
 from vidinpaint.flow.interface import FlowMethod
 from vidinpaint.flow.learned_completion import LearnedCompletion
 from vidinpaint.flow.local_cuts import with_local_cuts
@@ -79,6 +80,7 @@ class EstimateFlow(Settings):
     options: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
     correction: bool = setting(True, "Whether a small network corrects the flow of masked_dis, except under strokes.")
     drift: bool = setting(True, "Whether flow under moving masks is corrected by matching what goes in and comes out.")
+    followed_things: bool = setting(True, "Whether what a fast camera follows is kept from coming in as background.")
     learned: bool = setting(False, "Whether a small bundled network helps to complete flow under the mask.")
     note: str = setting("", "Why this method was selected; for the report.", internal=True)
     name: ClassVar[str] = "flow"
@@ -140,6 +142,8 @@ class EstimateFlow(Settings):
             flow = self._estimate(method, frames, mask, finer, kind)
             if self.drift and kind.follows and not kind.strokes:
                 correct_drift(frames, mask, flow)
+            if self.followed_things and not (flow.background or flow.static.all()):
+                block_followed_things(flow, frames, mask)
             return with_local_cuts(flow, frames, mask)
 
         rests = at_rest.is_from(Source.PROPAGATED).any()  # the camera does, and so does what is farther away

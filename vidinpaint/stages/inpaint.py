@@ -128,7 +128,7 @@ class Inpaint(UsesInpainters):
         origin = synthesise_remaining(
             propagated.pixels, propagated.unfilled, flow, key_frames, remainder,
             propagated.doubted, preference, propagated.strain, propagated.luma,
-            0 if is_subtitle else self.spacing, at_once, several,
+            0 if is_subtitle else self.spacing, at_once, several, propagated.inpainted,
         )  # fmt: skip
         source = propagated.source_with(Source.SYNTHESISED, propagated.unfilled)
         for key, key_source in sorted(key_frames.sources.items()):

@@ -9,7 +9,8 @@ from collections.abc import Iterator
 import cv2
 import numpy as np
 
-CALMER, AS_CALM = 0.25, 0.05  # of a mask: less disturbed, from which on another frame is worth it; as good as its best
+CALMER = 0.25  # share of a mask by which another frame must be less disturbed than the key frame
+AS_CALM = 0.05  # the same, by which a frame may be more disturbed than the calmest one
 MOST = 3  # further key frames
 
 

@@ -90,7 +90,7 @@ def synthesise_remaining(
 def _in_calmer_frames(
     unknown: np.ndarray, flow: FlowPair, preference: np.ndarray | float, masks: np.ndarray | None
 ) -> Iterator[tuple[int, np.ndarray]]:
-    """Those `calmer_frames` than the first key frame in which their masks have unknown pixels, and others are known."""
+    """The `calmer_frames` for the first key frame, apart from those with nothing to fill or nothing known."""
     disturbed = flow.passing_pixels(*unknown.shape[1:]) if flow.with_passing else None
     if masks is not None and disturbed is not None and (keys := next(key_frames(unknown, flow, preference), None)):
         found = calmer_frames(masks, disturbed, keys[0])

@@ -19,13 +19,13 @@ from typing import Any
 import numba
 import numpy as np
 
-from vidinpaint.numerics.kernel_cache import with_own_loading
+from vidinpaint.numerics.kernel_cache import with_cache
 from vidinpaint.numerics.threads import shared_out
 
 RANGES = 4
 """Ranges per thread: more than one, since some ranges take longer than others."""
 
-_OPTIONS: dict[str, Any] = {"cache": True, "nogil": True, "error_model": "numpy", "no_cfunc_wrapper": True}
+_OPTIONS: dict[str, Any] = {"nogil": True, "error_model": "numpy", "no_cfunc_wrapper": True}
 _VIEWS = {"_nrt": False}
 """References to arrays are not counted: kernels take views in their innermost loops, and all threads would wait for the
 same counters."""
@@ -33,7 +33,7 @@ same counters."""
 
 def _decorator(allocates: bool = False, **options: Any) -> Callable[[Callable[..., Any]], Any]:
     options |= _OPTIONS if allocates else _OPTIONS | _VIEWS
-    return lambda function: with_own_loading(numba.njit(function, **options), allocates)
+    return lambda function: with_cache(numba.njit(function, **options), allocates)
 
 
 kernel = _decorator()

@@ -18,7 +18,7 @@ from vidinpaint.core.settings import choose
 
 BUNDLED_FOLDER = Path(__file__).parent / "bundled"
 FOLDER_VARIABLE = "VIDINPAINT_WEIGHTS"
-GPU = "device: networks also run on a GPU (`device=cuda`), but this version was never run on one."
+GPU = "device: the networks that need PyTorch also run on a GPU (`device=cuda`)."
 
 
 @dataclass(frozen=True)

@@ -3,6 +3,7 @@
 import logging
 import os
 import re
+import secrets
 import signal
 import socket
 import subprocess
@@ -31,6 +32,7 @@ def connect(address: str, options: dict[str, Any]) -> Any:
     _check_port(address)
     if address == "local":
         options = {"include_dashboard": False, "_node_ip_address": "127.0.0.1", **options}
+        _token_without_home()
     elif "://" not in address:
         _try_to_join(address)
     handler = signal.getsignal(signal.SIGTERM)
@@ -61,6 +63,12 @@ def _check_port(address: str) -> None:
         raise _no_answer(address, str(error)) from error
 
 
+def _token_without_home() -> None:
+    """Ray would write the token of a local cluster to the home folder, which a user in a container may not have."""
+    if not os.access(os.path.expanduser("~"), os.W_OK) and "RAY_AUTH_TOKEN_PATH" not in os.environ:
+        os.environ.setdefault("RAY_AUTH_TOKEN", secrets.token_hex())
+
+
 def _try_to_join(address: str) -> None:
     """Let another process try first.
 
@@ -79,5 +87,8 @@ def _try_to_join(address: str) -> None:
 
 
 def _no_answer(address: str, why: str) -> WorkerError:
+    if address == "local":
+        remedy = "Set RAY_TMPDIR to a folder with a short path that may be written, or use --runner processes."
+        return WorkerError("Ray to start on this machine", why, remedy)
     remedy = "Start it with `ray start --head`, check the address and the token, or use --address local."
     return WorkerError("a Ray cluster that answers", f"{address!r}: {why}", remedy)

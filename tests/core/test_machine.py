@@ -1,6 +1,7 @@
 """The memory and the cores of this machine, and of containers and jobs."""
 
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
@@ -62,8 +63,7 @@ def test_a_container_or_job_limits_memory(groups: Path, own: str, file: str) -> 
 def test_files_that_the_system_keeps_in_memory_are_free(
     groups: Path, monkeypatch: pytest.MonkeyPatch, own: str, files: dict[str, str], free: int
 ) -> None:
-    write(groups / "meminfo", "MemTotal:       16000 kB\nMemFree:         2000 kB\nMemAvailable:    8000 kB\n")
-    monkeypatch.setattr(machine_memory, "MEMINFO", groups / "meminfo")
+    monkeypatch.setattr("psutil.virtual_memory", lambda: Mock(total=16_384_000, available=8_192_000))
     write(groups / "own", own)
     for name, text in files.items():
         write(groups / name, text)
@@ -92,7 +92,10 @@ def test_a_container_or_job_limits_cores(
 
 
 def test_a_system_that_does_not_say_gives_zero(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.delattr("os.sysconf", raising=False)
-    assert machine_memory.machine_memory() == 0
-    monkeypatch.setattr(machine_memory, "MEMINFO", Path("/nowhere"))
-    assert machine_memory.free_memory() == 0
+    monkeypatch.setattr("psutil.virtual_memory", Mock(side_effect=FileNotFoundError))
+    assert machine_memory.machine_memory() == machine_memory.free_memory() == 0
+
+
+def test_this_system_says_how_much_memory_there_is() -> None:
+    assert 0 < machine_memory.free_memory() < machine_memory.machine_memory()
+    assert 10e6 < machine_memory.peak_memory() < machine_memory.machine_memory()

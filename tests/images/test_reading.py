@@ -3,6 +3,7 @@
 import struct
 import zlib
 from pathlib import Path
+from types import SimpleNamespace
 
 import cv2
 import numpy as np
@@ -12,6 +13,7 @@ from tests.images.files import exif, picture, scene, tiff, write
 from vidinpaint.core.errors import ImageError
 from vidinpaint.images.image_file import EXIF, XMP
 from vidinpaint.images.reading import read_image_file
+from vidinpaint.numerics.image_decoding import image_count
 
 
 @pytest.mark.parametrize("suffix", [".png", ".tif", ".jp2"])
@@ -174,3 +176,17 @@ def png(pixels: np.ndarray, kind: int, chunks: list[tuple[bytes, bytes]] | None 
         struct.pack(">I", len(data)) + name + data + struct.pack(">I", zlib.crc32(name + data)) for name, data in parts
     )
     return b"\x89PNG\r\n\x1a\n" + body
+
+
+def test_pictures_are_counted_whatever_their_name(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """On Windows, OpenCV opens no file whose name has letters beyond ASCII."""
+    page = np.zeros((8, 8), np.uint8)
+    png, pages = cv2.imencode(".png", page)[1].tobytes(), cv2.imencodemulti(".tif", [page] * 3)[1].tobytes()
+    files = {"Jürgen.png": png, "字.tif": pages, "é.mp4": bytes(99), "é.png": png[:20]}
+    monkeypatch.setattr("vidinpaint.numerics.image_decoding.sys", SimpleNamespace(platform="win32"))
+    monkeypatch.setattr(cv2, "haveImageReader", lambda name: False)
+    counts = []
+    for name, content in files.items():
+        (tmp_path / name).write_bytes(content)
+        counts.append(image_count(tmp_path / name))
+    assert counts == [1, 3, 0, None]

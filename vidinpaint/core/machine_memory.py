@@ -3,11 +3,12 @@
 `free_memory`: how much of it nobody uses. `peak_memory`: how much this process has used.
 """
 
-import os
 import sys
 from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
+
+import psutil
 
 from vidinpaint.core.control_groups import control_groups
 
@@ -17,34 +18,30 @@ USE = {"memory.max": "memory.current", "memory.limit_in_bytes": "memory.usage_in
 """Files with what the processes of a group use, beside those with its limit."""
 CACHED = ("inactive_file ", "total_inactive_file ")
 """Lines of memory.stat about files that the system keeps in memory, and gives up where a program needs it."""
-MEMINFO = Path("/proc/meminfo")
 
 
 def machine_memory() -> int:
     """Bytes, whether in use or not; 0 where the system does not say."""
     try:
-        installed = os.sysconf("SC_PAGE_SIZE") * os.sysconf("SC_PHYS_PAGES")
-    except (AttributeError, OSError, ValueError):  # Windows has no sysconf, others may lack a name
+        return int(min([psutil.virtual_memory().total, *(limit for limit, _ in _limits())]))
+    except OSError:  # Linux without /proc
         return 0
-    return min([installed, *(limit for limit, _ in _limits())])
 
 
 def free_memory() -> int:
     """Bytes that programs can still take without pushing others out of memory; 0 where the system does not say."""
     try:
-        lines = MEMINFO.read_text(encoding="ascii").splitlines()
-    except OSError:  # not Linux
+        return int(max(0, min([psutil.virtual_memory().available, *(limit - used for limit, used in _limits())])))
+    except OSError:
         return 0
-    available = [int(line.split()[1]) * 1024 for line in lines if line.startswith("MemAvailable:")]
-    return max(0, min([*available, *(limit - used for limit, used in _limits())], default=0))
 
 
 def peak_memory() -> int:
-    """Bytes that this process has had in memory at most; 0 where the system does not say."""
-    try:
-        import resource  # not on Windows
-    except ImportError:
-        return 0
+    """Bytes that this process has had in memory at most."""
+    if sys.platform == "win32":
+        return int(psutil.Process().memory_info().peak_wset)
+    import resource
+
     used = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
     return used if sys.platform == "darwin" else used * 1024
 

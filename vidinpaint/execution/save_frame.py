@@ -3,12 +3,13 @@
 from fractions import Fraction
 from pathlib import Path
 
-import cv2
 import numpy as np
 
 from vidinpaint.core.errors import ClipError, OutputError
+from vidinpaint.numerics.image_files import write_rgb
 from vidinpaint.video.arrays.writer import rgb8
 from vidinpaint.video.atomic_output import atomic_output, check_output
+from vidinpaint.video.containers.muxing_errors import output_errors
 from vidinpaint.video.readers import Reader, open_reader
 
 SUFFIXES = (".png", ".tif", ".tiff")
@@ -34,8 +35,8 @@ def save_frame(clip: str | Path, time: Fraction, output: str | Path, rate: Fract
             if start is None:
                 raise
             continue
-        with atomic_output(path) as temporary:
-            cv2.imwrite(str(temporary), cv2.cvtColor(found, cv2.COLOR_RGB2BGR))
+        with atomic_output(path) as temporary, output_errors(path):
+            write_rgb(temporary, found)
         return shown_at
     raise AssertionError("the last attempt returns or raises")
 

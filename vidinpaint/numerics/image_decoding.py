@@ -12,9 +12,12 @@ What OpenCV 5 does with IMREAD_UNCHANGED, found by experiment, and what is done 
     raw photo (DNG)     its small preview is decoded: refused
     AVIF                10 and 12 bits become uint16 of a smaller range: refused. Files with headers of more than
                         500 bytes, as with long metadata, are not recognised as AVIF
-    name not in UTF-8   ends the process: `image_count` opens such a file first
+    name not in UTF-8   ends the process, and on Windows no name beyond ASCII is found: `image_count` reads such a
+                        file itself
 """
 
+import os
+import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -76,10 +79,13 @@ def decode_upright(data: np.ndarray, name: str) -> np.ndarray:
 
 def image_count(path: Path) -> int | None:
     """The number of images or pages in a file that can be read, 0 if it is no image, None if it is a damaged one."""
-    with quiet(), _name_for_opencv(path) as name:
-        if not cv2.haveImageReader(name):  # reads the first bytes only, also of a long video
-            return 0
+    name = str(path)
+    with quiet():
         try:
+            if not _is_safe_for_opencv(name):
+                return _decoded_count(path)
+            if not cv2.haveImageReader(name):  # reads the first bytes only, also of a long video
+                return 0
             return int(cv2.imcount(name, cv2.IMREAD_UNCHANGED)) or None
         except cv2.error:
             return None
@@ -92,15 +98,15 @@ def quiet() -> Iterator[None]:
         yield
 
 
-@contextmanager
-def _name_for_opencv(path: Path) -> Iterator[str]:
-    try:
-        str(path).encode()
-    except UnicodeEncodeError:  # only where names are bytes, and there open files have names, too
-        with path.open("rb") as file:
-            yield f"/dev/fd/{file.fileno()}"
-    else:
-        yield str(path)
+def _is_safe_for_opencv(name: str) -> bool:
+    return name.isascii() if sys.platform == "win32" else name == name.encode(errors="replace").decode()
+
+
+def _decoded_count(path: Path) -> int | None:
+    """As `image_count`, but slower; only the suffix tells a video, which must not be read as a whole."""
+    if not (path.suffix.isascii() and cv2.haveImageWriter(f"image{path.suffix}") and os.access(path, os.R_OK)):
+        return 0
+    return len(cv2.imdecodemulti(np.fromfile(path, np.uint8), cv2.IMREAD_UNCHANGED)[1]) or None
 
 
 def _decode(data: np.ndarray, name: str) -> tuple[np.ndarray, dict[int, bytes]]:

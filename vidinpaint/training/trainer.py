@@ -22,7 +22,6 @@ from pathlib import Path
 from time import monotonic
 from typing import Any
 
-import cv2
 import numpy as np
 import torch
 from torch import nn
@@ -30,6 +29,7 @@ from tqdm import tqdm
 
 from vidinpaint.core.errors import OutputError, SettingError
 from vidinpaint.execution.runners.thread_counts import set_thread_counts
+from vidinpaint.numerics.image_files import write_rgb
 from vidinpaint.training.log import Log
 from vidinpaint.training.recipe import Batch, Recipe, Terms
 from vidinpaint.training.training_settings import Training
@@ -243,5 +243,7 @@ def _checkpoint(path: Path) -> dict[str, Any]:
 
 def _write_image(path: Path, image: np.ndarray) -> None:
     path.parent.mkdir(parents=True, exist_ok=True)
-    if not cv2.imwrite(str(path), cv2.cvtColor(image, cv2.COLOR_RGB2BGR)):
-        raise OutputError("a writable folder", str(path.parent), "Check its permissions and the free space.")
+    try:
+        write_rgb(path, image)
+    except OSError as error:
+        raise OutputError("a writable folder", str(path.parent), "Check its permissions and the free space.") from error

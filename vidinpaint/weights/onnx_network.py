@@ -23,9 +23,9 @@ class OnnxNetwork:
 
         Raises WeightsError for a file that is damaged, or another network.
         """
-        self._path, shape = str(path), None
+        self._path, shape = path, None
         self._unused: list[cv2.dnn.Net] = []
-        with suppress(cv2.error):  # its text names lines of OpenCV's own code
+        with suppress(OSError, cv2.error):  # its text names lines of OpenCV's own code
             shape = self(np.zeros((*size, channels), np.float32)).shape
         if shape != result:
             remedy = "Choose another file, or remove this one."
@@ -35,7 +35,7 @@ class OnnxNetwork:
         try:
             network = self._unused.pop()
         except IndexError:
-            network = cv2.dnn.readNetFromONNX(self._path)
+            network = cv2.dnn.readNetFromONNX(np.fromfile(self._path, np.uint8))  # by name, only ASCII on Windows
         network.setInput(np.ascontiguousarray(picture.transpose(2, 0, 1)[None]))
         values = np.asarray(network.forward(), np.float32)
         self._unused.append(network)

@@ -17,7 +17,8 @@ def test_only_the_folders_of_killed_runs_are_cleared(tmp_path: Path, monkeypatch
     for folder in (killed, early, new, *others):
         folder.mkdir()
         (folder / "file").touch()
-    (killed / "owner.lock").touch()
+    (killed / "owner.lock").write_text("process 1")
+    (new / "owner.lock").touch()
     for folder in (early, *others):
         os.utime(folder, (0, 0))
     clear_abandoned()

@@ -11,6 +11,7 @@ from vidinpaint.core.canvas import Canvas
 from vidinpaint.core.flow_pair import FlowPair
 from vidinpaint.core.provenance import draw_source
 from vidinpaint.core.window import Box, Window
+from vidinpaint.numerics.image_files import write_rgb
 
 
 def write_debug_images(folder: Path, window: Window, crop: Box, values: Mapping[str, Any]) -> None:
@@ -24,7 +25,7 @@ def write_debug_images(folder: Path, window: Window, crop: Box, values: Mapping[
                 number = first + index
                 if window.start <= number < window.stop:
                     path = target / f"{number:06d}_{crop.x}_{crop.y}.png"
-                    cv2.imwrite(str(path), cv2.cvtColor(image, cv2.COLOR_RGB2BGR))
+                    write_rgb(path, image)
 
 
 def draw_flow(flow: np.ndarray, max_length: float) -> np.ndarray:

@@ -45,7 +45,7 @@ class ProcessPool:
     def events(self, timeout: float) -> list[Event]:
         pipes = {pipe: worker for worker, (_, pipe) in self._workers.items()}
         ready = wait(list(pipes), timeout) if pipes else []
-        return [self._event(pipes[pipe], pipe) for pipe in ready if isinstance(pipe, Connection)]
+        return [self._event(pipes[pipe], pipe) for pipe in pipes if pipe in ready]
 
     def _event(self, worker: int, pipe: Connection) -> Event:
         try:

@@ -48,7 +48,8 @@ def locked(lock: Path, output: str) -> Iterator[None]:
     finally:
         if sys.platform == "win32":
             os.close(file)
-            lock.unlink(missing_ok=True)
+            with suppress(PermissionError):  # the next run has opened it already
+                lock.unlink(missing_ok=True)
         else:
             lock.unlink(missing_ok=True)  # before the lock is released: nobody else can hold this file then
             os.close(file)

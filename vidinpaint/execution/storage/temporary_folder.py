@@ -27,9 +27,7 @@ class TemporaryFolder:
 
     def __init__(self) -> None:
         self.path = Path(tempfile.mkdtemp(prefix=_PREFIX))
-        file = acquire(self.path / f"new-{_OWNER}")
-        os.replace(self.path / f"new-{_OWNER}", self.path / _OWNER)
-        self.close = weakref.finalize(self, _remove, self.path, file)
+        self.close = weakref.finalize(self, _remove, self.path, acquire(self.path / _OWNER))
 
 
 def _remove(folder: Path, file: int | None) -> None:
@@ -56,11 +54,13 @@ def _clear(folder: Path) -> None:
 
 
 def _is_abandoned(folder: Path, owner: Path) -> bool:
+    """A lock that names nobody may be about to be taken."""
+    is_old = time.time() - folder.stat().st_mtime > _MAX_SECONDS_WITHOUT_OWNER
     try:
         file = os.open(owner, os.O_RDWR)
     except FileNotFoundError:
-        return time.time() - folder.stat().st_mtime > _MAX_SECONDS_WITHOUT_OWNER
+        return is_old
     try:
-        return try_lock(file)
+        return (is_old or os.fstat(file).st_size > 0) and try_lock(file)
     finally:
         os.close(file)

@@ -25,6 +25,7 @@ from vidinpaint.core.errors import ImageError, SettingError
 from vidinpaint.core.natural_order import natural_order
 from vidinpaint.core.registry import build
 from vidinpaint.inpainters.interface import ImageInpainter, inpaint_array
+from vidinpaint.numerics.image_files import read_rgb
 from vidinpaint.training.data.masks import any_mask
 from vidinpaint.training.data.photos import Photos
 
@@ -119,7 +120,7 @@ def _inpainter(name: str) -> ImageInpainter:
 
 
 def _read(path: Path) -> np.ndarray:
-    image = cv2.imread(str(path), cv2.IMREAD_COLOR_RGB)
+    image = read_rgb(path)
     if image is None:
         raise ImageError("an image of an example", f"'{path}', which cannot be read", "Make the examples again.")
     return image

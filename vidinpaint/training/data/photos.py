@@ -9,6 +9,7 @@ import numpy as np
 
 from vidinpaint.core.errors import ImageError, SettingError
 from vidinpaint.core.natural_order import natural_order
+from vidinpaint.numerics.image_files import read_rgb
 
 SUFFIXES = {".jpg", ".jpeg", ".png", ".webp", ".bmp", ".tif", ".tiff"}
 
@@ -27,7 +28,7 @@ class Photos:
     def read(self, number: int) -> np.ndarray:
         """uint8 (H, W, 3) RGB. Raises ImageError if the file cannot be read."""
         path = self.paths[number % len(self.paths)]
-        image = cv2.imread(str(path), cv2.IMREAD_COLOR_RGB)
+        image = read_rgb(path)
         if image is None:
             raise ImageError("a photo to train on", f"'{path}', which cannot be read", "Remove it from the folder.")
         return image

@@ -1,7 +1,6 @@
 """A headless Chromium, controlled over its debugging pipe (DevTools protocol: zero-terminated JSON)."""
 
 import base64
-import fcntl
 import json
 import os
 import select
@@ -15,12 +14,14 @@ from typing import Any
 NAMES = ("chromium", "chromium-browser", "google-chrome", "chrome")
 TIMEOUT = 60.0  # seconds for one answer
 
-executable = next((path for name in NAMES if (path := shutil.which(name))), None)
-"""The path of the browser, None if none is installed."""
+executable = next((path for name in NAMES if os.name == "posix" and (path := shutil.which(name))), None)
+"""The path of the browser, None if none is installed, and on Windows."""
 
 
 def _pipe() -> tuple[int, int]:
     """A pipe with file descriptors from 10 on, because the browser expects its own at 3 and 4."""
+    import fcntl  # not on Windows
+
     ends = os.pipe()
     low, high = (fcntl.fcntl(end, fcntl.F_DUPFD_CLOEXEC, 10) for end in ends)
     for end in ends:

@@ -1,6 +1,5 @@
 """`vidinpaint track`: follows an object from a box or a mask, and writes its masks."""
 
-import shlex
 import sys
 from typing import Any
 
@@ -9,6 +8,7 @@ import cloup
 from vidinpaint.cli.command import Command, examples, say
 from vidinpaint.cli.options import mask_output_options, take
 from vidinpaint.cli.values import files
+from vidinpaint.core.shell_line import shell_line
 
 
 @cloup.command(
@@ -49,5 +49,5 @@ def command(clip: str, objects: tuple[str, ...], output: str | None, quiet: bool
     if not quiet:
         say("\n".join(found.lines), sys.stdout)
         if output:
-            words = shlex.join(["--mask", output, "--grow", "auto"])
+            words = shell_line(["--mask", output, "--grow", "auto"])
             say(f"note: inpaint with {words}; without --grow auto, parts that the masks have missed stay", sys.stderr)

@@ -83,6 +83,8 @@ def format_of(path: Path) -> Format:
     if format is None:
         remedy = f"Use one of the suffixes {', '.join(FORMATS)}."
         raise OutputError("the name of an image file as output", f"'{path.name}'", remedy)
+    if not cv2.haveImageWriter(f"image{path.suffix}"):  # AVIF on Windows
+        raise OutputError("a format that OpenCV writes on this system", format.name, "Write a PNG or TIFF.")
     return format
 
 

@@ -1,11 +1,11 @@
 """`versions` and `command`: versions of the software, and the command line."""
 
 import platform
-import shlex
 import sys
 from pathlib import Path
 
 from vidinpaint.core.presets import version
+from vidinpaint.core.shell_line import shell_line
 
 _LIBRARIES = ("numpy", "numba", "opencv-contrib-python-headless", "av")
 
@@ -19,4 +19,4 @@ def versions() -> dict[str, str]:
 def command() -> str:
     """The command line of this process, quoted for a shell; the program's name without its folder."""
     program, *arguments = sys.argv or [""]
-    return shlex.join([Path(program).name, *arguments])
+    return shell_line([Path(program).name, *arguments])

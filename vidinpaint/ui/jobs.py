@@ -12,6 +12,7 @@ from time import monotonic
 from typing import Any
 
 from vidinpaint.core.errors import VidinpaintError, WorkerError
+from vidinpaint.execution.runners.pipes import receive
 
 STAGE_SECONDS = 0.5
 GRACE = 10.0  # seconds in which a cancelled job removes its unfinished files
@@ -101,7 +102,7 @@ class Job:
         event, value = "", None
         with suppress(EOFError, OSError):
             while event not in ("result", "error"):
-                event, value = self._receiver.recv()
+                event, value = receive(self._receiver, self._process)
                 if event == "begin":
                     self.task, self.total, self.done, self.stage = value[0], value[1], 0, ""
                 elif event == "stage":

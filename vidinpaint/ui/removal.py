@@ -1,12 +1,12 @@
 """Preview, removal and redo: from what is marked and the options of the page to runs of `vidinpaint`."""
 
-import shlex
 from dataclasses import replace
 from fractions import Fraction
 from pathlib import Path
 from typing import Any
 
 from vidinpaint.core.errors import MaskError, SettingError
+from vidinpaint.core.shell_line import shell_line
 from vidinpaint.ui import work
 from vidinpaint.ui.options import Options
 from vidinpaint.ui.output_names import free_name, full_path, masks_beside, plate_beside
@@ -69,7 +69,7 @@ def redo(session: Session, frames: range, options: Options) -> None:
     removal, words = _inputs(session, result.path, options)
     span = f"{frames[0]}-{frames[-1]}"
     _keep_places(session, removal, options)
-    command = shlex.join(["vidinpaint", "redo", str(result.path), f"--span={span}", *words])
+    command = shell_line(["vidinpaint", "redo", str(result.path), f"--span={span}", *words])
     session.queue.add(replace(removal, span=span), command, session.version)
 
 
@@ -99,7 +99,7 @@ def _planned(session: Session, output: str, options: Options) -> tuple[work.Remo
         if not removal.clip.is_dir():
             more["keep_work"] = True
     words += ["--keep-work" if value is True else f"--{name}={value}" for name, value in more.items()]
-    command = shlex.join(["vidinpaint", "inpaint", str(removal.clip), *words, "-o", str(path)])
+    command = shell_line(["vidinpaint", "inpaint", str(removal.clip), *words, "-o", str(path)])
     return replace(removal, options={**removal.options, **more}), command
 
 

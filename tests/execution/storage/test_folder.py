@@ -1,6 +1,8 @@
 """One contract for folders on a disk and in an object store."""
 
+import os
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
@@ -114,3 +116,24 @@ def test_invalid_urls(url: str, kind: type[Exception]) -> None:
 def test_a_bucket_that_does_not_exist(monkeypatch: pytest.MonkeyPatch, bucket: str) -> None:
     with pytest.raises(StorageError):
         open_folder("s3://no-such-bucket/x").put_text("a", "b")
+
+
+def test_on_windows_a_file_that_another_worker_reads_is_waited_for(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    refusals, replace = [PermissionError()] * 2, os.replace
+
+    def busy(source: Path, target: Path) -> None:
+        if refusals:
+            raise refusals.pop()
+        replace(source, target)
+
+    monkeypatch.setattr("vidinpaint.execution.storage.folder.sys", SimpleNamespace(platform="win32"))
+    monkeypatch.setattr(os, "replace", busy)
+    folder = open_folder(str(tmp_path))
+    folder.put_text("stored", "a.txt")
+    assert folder.text("a.txt") == "stored"
+    refusals += [PermissionError()] * 99
+    monkeypatch.setattr("vidinpaint.execution.storage.folder.sleep", lambda seconds: None)
+    with pytest.raises(StorageError, match="PermissionError"):
+        folder.put_text("never", "a.txt")

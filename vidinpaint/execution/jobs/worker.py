@@ -3,6 +3,7 @@
 A worker answers every task, with `Failed` if there is an error; only if its process ends is there no answer.
 """
 
+import gc
 import os
 import platform
 from collections import OrderedDict
@@ -15,6 +16,7 @@ from vidinpaint.core.errors import StageError, StorageError, VidinpaintError
 from vidinpaint.core.machine_memory import peak_memory
 from vidinpaint.core.presets import load_pipeline
 from vidinpaint.core.report import Report
+from vidinpaint.core.unused_memory import return_unused_memory
 from vidinpaint.execution.checkpoints.fingerprint import program
 from vidinpaint.execution.jobs.clip_session import ClipSession
 from vidinpaint.execution.jobs.job import Job
@@ -106,6 +108,13 @@ class Worker:
         program()
 
     def __call__(self, task: Task) -> Answer:
+        answer = self._attempt(task)
+        if isinstance(answer, Failed) and answer.out_of_memory:
+            gc.collect()  # in Python 3.12, the error and the arrays of its window are left in a cycle
+            return_unused_memory()
+        return answer
+
+    def _attempt(self, task: Task) -> Answer:
         try:
             answer = self._do(task)
         except Exception as error:

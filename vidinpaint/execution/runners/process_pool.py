@@ -9,6 +9,7 @@ from multiprocessing.connection import Connection, wait
 from multiprocessing.process import BaseProcess
 from typing import Any
 
+from vidinpaint.execution.runners.pipes import receive
 from vidinpaint.execution.runners.thread_counts import set_thread_counts
 from vidinpaint.execution.runners.worker_pool import Event, Ready, Reply, WorkerDied, WorkerFactory, make_callable
 
@@ -43,15 +44,16 @@ class ProcessPool:
             self._workers[worker][1].send(task)
 
     def events(self, timeout: float) -> list[Event]:
-        pipes = {pipe: worker for worker, (_, pipe) in self._workers.items()}
-        ready = wait(list(pipes), timeout) if pipes else []
-        return [self._event(pipes[pipe], pipe) for pipe in pipes if pipe in ready]
+        signs = {worker: (pipe, process.sentinel) for worker, (process, pipe) in self._workers.items()}
+        ready = wait([sign for own in signs.values() for sign in own], timeout) if signs else []
+        return [self._event(worker) for worker, own in signs.items() if any(sign in ready for sign in own)]
 
-    def _event(self, worker: int, pipe: Connection) -> Event:
+    def _event(self, worker: int) -> Event:
+        process, pipe = self._workers[worker]
         try:
-            kind, value = pipe.recv()
+            kind, value = receive(pipe, process)
         except (EOFError, OSError):
-            process, _ = self._workers.pop(worker)
+            del self._workers[worker]
             process.join(5)
             pipe.close()
             if process.exitcode == KILLED:

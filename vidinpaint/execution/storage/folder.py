@@ -2,10 +2,12 @@
 
 import os
 import shutil
-from collections.abc import Collection
+import sys
+from collections.abc import Callable, Collection
 from contextlib import suppress
 from pathlib import Path
-from typing import Any, Protocol
+from time import sleep
+from typing import Any, Protocol, TypeVar
 from uuid import uuid4
 
 from vidinpaint.core.errors import StorageError
@@ -14,6 +16,8 @@ from vidinpaint.execution.storage.temporary_folder import TemporaryFolder
 from vidinpaint.video.syncing import sync
 
 _SCRATCH = ".new-"  # prefix of files that are not stored yet
+_PAUSES = (0.01, 0.03, 0.1, 0.3, 1.0, 3.0)  # seconds
+T = TypeVar("T")
 
 
 class Folder(Protocol):
@@ -69,7 +73,7 @@ class LocalFolder:
     def put(self, file: Path, name: str) -> None:
         with storage_errors(join(self.place, name)):
             sync(file)
-            os.replace(file, self._path / name)
+            _when_free(lambda: os.replace(file, self._path / name))
             sync(self._path)
 
     def put_text(self, text: str, name: str) -> None:
@@ -87,12 +91,12 @@ class LocalFolder:
 
     def text(self, name: str) -> str | None:
         with suppress(FileNotFoundError, NotADirectoryError, UnicodeDecodeError):
-            return (self._path / name).read_text(encoding="utf-8")
+            return _when_free(lambda: (self._path / name).read_text(encoding="utf-8"))
         return None
 
     def size(self, name: str) -> int | None:
         with suppress(FileNotFoundError, NotADirectoryError):
-            return (self._path / name).stat().st_size
+            return _when_free((self._path / name).stat).st_size
         return None
 
     def names(self) -> list[str]:
@@ -110,6 +114,15 @@ class LocalFolder:
         if self._path.is_symlink():
             raise StorageError("a folder to remove", f"'{self._path}', a link", "Remove the link by hand.")
         shutil.rmtree(self._path, ignore_errors=True)
+
+
+def _when_free(action: Callable[[], T]) -> T:
+    """Its result. Windows refuses to replace a file that another worker reads, and to read one that is replaced."""
+    for pause in _PAUSES if sys.platform == "win32" else ():
+        with suppress(PermissionError):
+            return action()
+        sleep(pause)
+    return action()
 
 
 class RemoteFolder:

@@ -186,3 +186,12 @@ def test_warm_up_calls_the_compiler(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(sys.modules, "vidinpaint.execution.warm_up", module)
     assert run("warm-up") == run("warm-up", "--quiet") == 0
     assert [type(progress).__name__ for progress in calls] == ["ProgressBar", "SilentProgress"]
+
+
+def test_a_name_that_a_pipe_cannot_encode_is_escaped(tmp_path: Path) -> None:
+    """As on Windows."""
+    output = tmp_path / "字.png"
+    photo = Path(__file__).parents[2] / "sample_videos" / "tripod_mask.png"
+    command = [sys.executable, "-m", "vidinpaint", "image", photo, "--mask", MASK, "--method", "telea", "-o", output]
+    printed = subprocess.check_output(command, env=os.environ | {"PYTHONIOENCODING": "cp1252:surrogateescape"})
+    assert rb"\u5b57.png" in printed

@@ -38,10 +38,11 @@ def main(arguments: Sequence[str] | None = None) -> int:
     gc.set_threshold(20_000)  # with 700 new objects between two collections, these took .3 s of the imports
     atexit.register(gc.freeze)  # Python would search for cycles among all of Numba's objects, for .2 s
     for stream in (sys.stdout, sys.stderr):
-        if isinstance(stream, TextIOWrapper) and stream.errors == "strict":  # names may hold what it cannot encode
+        # names may hold what it cannot encode, as a pipe on Windows cannot most letters
+        if isinstance(stream, TextIOWrapper) and (stream.errors == "strict" or stream.encoding != "utf-8"):
             stream.reconfigure(errors="backslashreplace")
     try:
-        words = None if arguments is None else list(arguments)
+        words = list(sys.argv[1:] if arguments is None else arguments)  # or Click would expand patterns on Windows
         return app.main(words, prog_name="vidinpaint", standalone_mode=False, obj=state) or 0
     except click.UsageError as error:
         return _report(usage_error(error), state)

@@ -34,9 +34,9 @@ def sampled_flow(flow: np.ndarray, every: int) -> np.ndarray:
 
 def _jerks(changes: np.ndarray) -> np.ndarray:
     """(P,): pixels per frame, in the median, by which changes of flow (P, h, w, 2) roll or zoom; 0 unless all does."""
-    places = np.indices(changes.shape[1:3]).reshape(2, -1)
+    places = np.indices(changes.shape[1:3], np.float32).reshape(2, -1)
     own = np.ascontiguousarray(np.moveaxis(changes, 3, 1)).reshape(-1, 2, places.shape[1])
-    places, own = (each - each.mean(-1, np.float32, keepdims=True) for each in (places.astype(np.float32), own))
+    places, own = (each - each.mean(-1, np.float32, keepdims=True) for each in (places, own))
     affine = own @ places.T / np.maximum(np.square(places).sum(1), 1) @ places  # x and y are orthogonal
     jerk, left = (_medians(np.sqrt(np.square(each).sum(1))) for each in (affine, own - affine))
     return np.where(left < MAX_UNEXPLAINED * jerk, jerk, 0)

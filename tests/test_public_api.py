@@ -65,16 +65,16 @@ def test_signatures(name: str) -> None:
     function = getattr(vidinpaint, name)
     signature = inspect.signature(function)
     assert bare(signature) == SIGNATURES[name]
-    empty = inspect.Parameter.empty
+    empty, docstring = inspect.Parameter.empty, inspect.cleandoc(function.__doc__)
     assert signature.return_annotation is not empty
     for parameter in signature.parameters.values():
         assert parameter.annotation is not empty, parameter
         assert parameter.kind in (parameter.KEYWORD_ONLY, parameter.POSITIONAL_OR_KEYWORD)
-        documented = re.search(rf"^    {parameter.name}  +\S", function.__doc__, re.MULTILINE)
+        documented = re.search(rf"^{parameter.name}  +\S", docstring, re.MULTILINE)
         assert documented, f"{parameter.name} of {name} is not documented"
         if parameter.kind is parameter.KEYWORD_ONLY and parameter.default is not empty:
-            entry = function.__doc__[documented.start() :]
-            entry = re.split(r"\n    (?=\S)|\n\n", entry)[0]
+            entry = docstring[documented.start() :]
+            entry = re.split(r"\n(?=\S)|\n\n", entry)[0]
             assert "Default:" in entry, f"the default of {parameter.name} of {name} is not documented"
 
 

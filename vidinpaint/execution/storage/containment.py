@@ -1,5 +1,7 @@
 """`make_inside` and `check_inside`: nothing is written outside of a folder, even by way of links."""
 
+import errno
+import os
 from pathlib import Path
 
 from vidinpaint.core.errors import OutputError
@@ -16,10 +18,15 @@ def make_inside(root: Path, folder: Path) -> None:
 
 def check_inside(root: Path, path: Path) -> None:
     """Raise `OutputError` unless a path, which need not exist, lies in `root` after all links are followed."""
-    try:
-        inside = path.resolve().is_relative_to(root.resolve())
-    except (OSError, RuntimeError):  # a circle of links
-        inside = False
-    if not inside:
+    if _is_circle(path) or not Path(os.path.realpath(path)).is_relative_to(os.path.realpath(root)):
         actual = f"'{path}', which leads out of it"
         raise OutputError(f"a place inside '{root}'", actual, "Remove the link, or choose another name.")
+
+
+def _is_circle(path: Path) -> bool:
+    """Whether its links lead back to themselves, which `Path.resolve` no longer tells since Python 3.13."""
+    try:
+        path.stat()
+    except OSError as error:
+        return error.errno == errno.ELOOP
+    return False

@@ -14,7 +14,7 @@ PYTEST := $(BIN)/python -m pytest -n $(PROCESSES) --dist loadfile --no-loadscope
 
 .PHONY: demo test test-all quick-tests lint compile samples coverage fuzz formats docs check install bench clean
 
-demo: .venv/installed
+demo: .venv/base
 	$(BIN)/python sample_videos/demo.py demo
 
 test: .venv/installed
@@ -60,12 +60,15 @@ check: test
 
 install: .venv/installed
 
-# Unpacking torch takes minutes of one core, in which another one compiles the kernels; they need only the base. Should
-# that fail, they are compiled when they are first used.
-.venv/installed: pyproject.toml
+.venv/base: pyproject.toml
 	$(PYTHON) -m venv .venv
 	$(BIN)/python -m pip install --quiet --upgrade pip
 	$(PIP_INSTALL) .
+	touch $@
+
+# Unpacking torch takes minutes of one core, in which another one compiles the kernels; they need only the base. Should
+# that fail, they are compiled when they are first used.
+.venv/installed: .venv/base
 	$(BIN)/python -m vidinpaint warm-up --quiet & $(PIP_INSTALL) '.[dev]' && wait
 	touch $@
 

@@ -4,7 +4,6 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
-import cv2
 import numpy as np
 
 from vidinpaint.core.errors import ClipError
@@ -12,6 +11,7 @@ from vidinpaint.core.natural_order import natural_order
 from vidinpaint.core.progress import SilentProgress
 from vidinpaint.evaluation.frames import frames, time_stamps
 from vidinpaint.numerics.image_decoding import quiet
+from vidinpaint.numerics.image_files import read_rgb
 from vidinpaint.video.folders.frame_files import SUFFIXES, frames_in
 from vidinpaint.video.readers import open_reader
 
@@ -53,8 +53,7 @@ def _is_clip(path: Path) -> bool:
 
 def _image(path: Path) -> np.ndarray:
     with quiet():
-        data = np.fromfile(path, np.uint8)
-        image = cv2.imdecode(data, cv2.IMREAD_COLOR_RGB) if data.size else None
+        image = read_rgb(path)
     if image is None:
         raise ClipError("an image", f"'{path}', which cannot be read", "Replace or remove that file.")
     return image

@@ -1,5 +1,6 @@
 """Few threads and no GPU in every process of the tests, and fixtures for several folders of them."""
 
+import gc
 import os
 import sys
 from collections.abc import Iterator
@@ -17,6 +18,7 @@ for _name, _count in THREADS.items():
     os.environ.setdefault(_name, _count)
 os.environ.setdefault("OMP_WAIT_POLICY", "passive")  # idle threads sleep and leave their core to the other processes
 os.environ["CUDA_VISIBLE_DEVICES"] = ""  # `device=auto` would take a GPU, and tests give networks tensors of their own
+gc.set_threshold(20_000)  # as the command does: among the objects of all tests and libraries, a collection takes long
 
 
 @pytest.fixture(autouse=True)

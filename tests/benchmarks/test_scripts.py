@@ -1,7 +1,6 @@
 """Nothing else runs most scripts of benchmarks/, so a name that has changed in the program would go unnoticed."""
 
-import subprocess
-import sys
+from importlib import import_module
 from pathlib import Path
 
 import pytest
@@ -11,7 +10,5 @@ FOLDER = Path(__file__).parents[2] / "benchmarks"
 
 def test_all_can_be_imported() -> None:
     pytest.importorskip("torch")
-    names = ", ".join(sorted(path.stem for path in FOLDER.glob("*.py")))
-    command = [sys.executable, "-c", f"import {names}"]
-    done = subprocess.run(command, cwd=FOLDER, capture_output=True, text=True, check=False)
-    assert done.returncode == 0, done.stderr
+    for path in sorted(FOLDER.glob("*.py")):
+        assert import_module(path.stem).__file__ == str(path)

@@ -33,6 +33,7 @@ def test_others_are_not(frames: np.ndarray) -> None:
     assert not is_moving_texture(frames.astype(np.float32), MASKS, AT_REST, Dis().between)
 
 
+@pytest.mark.slow
 def test_under_a_mask_that_stays_spray_moves_as_fast_as_around_it() -> None:
     around = ((0, 0), (0, H), (0, W))  # at rest: otherwise every frame would be a shot of its own
     scene = pan(T, 2 * H, 2 * W, 0)

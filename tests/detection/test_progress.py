@@ -22,6 +22,7 @@ def test_searches(mask: str) -> None:
     assert 0.9 * len(frames) < sum(steps) < 1.1 * len(frames)
 
 
+@pytest.mark.slow
 def test_frames_between_two_keys_count_once_and_so_does_a_shot_without_the_object() -> None:
     frames, truth = flying_ball([(30 + 8 * t, 45) for t in range(9)])
     frames, steps = np.concatenate([frames, np.zeros_like(frames[:3])]), []

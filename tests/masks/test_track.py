@@ -85,6 +85,7 @@ def test_a_mask_belongs_to_its_time_or_to_the_frame_in_its_name(
     np.testing.assert_array_equal(found.shape(3), truth[5][np.ix_(truth[5].any(1), truth[5].any(0))])
 
 
+@pytest.mark.slow
 def test_frames_without_a_mask_in_a_folder_are_tracked(ball: tuple[np.ndarray, np.ndarray], tmp_path: Path) -> None:
     frames, truth = ball
     for number in (0, 4, 7):
@@ -109,6 +110,7 @@ def test_times_are_those_of_the_whole_clip(ball: tuple[np.ndarray, np.ndarray]) 
         Track(f"{BOX}@0").detect(part)
 
 
+@pytest.mark.slow
 def test_the_command_says_how_to_use_its_masks(
     ball: tuple[np.ndarray, np.ndarray], tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -94,6 +94,7 @@ def test_damaged_files_are_replaced(tmp_path: Path) -> None:
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="the size of files cannot be limited")
+@pytest.mark.slow
 def test_a_disk_that_is_full_after_an_upgrade_neither_stops_a_run_nor_brings_the_old_kernel_back(
     tmp_path: Path,
 ) -> None:
@@ -104,12 +105,14 @@ def test_a_disk_that_is_full_after_an_upgrade_neither_stops_a_run_nor_brings_the
     assert _run(tmp_path, offset=5) == "25 compiled"
 
 
+@pytest.mark.slow
 def test_a_user_who_may_write_nowhere_compiles_or_takes_what_was_compiled_at_installation(tmp_path: Path) -> None:
     """As in a container that does not run as root."""
     assert _run(tmp_path, first=READ_ONLY) == "21 compiled"
     assert [_run(tmp_path), _run(tmp_path, first=READ_ONLY)] == ["21 compiled", "21 loaded"]
 
 
+@pytest.mark.slow
 def test_an_empty_cache_of_ones_own_stays_apart_from_that_of_a_package_that_one_may_change(tmp_path: Path) -> None:
     """`benchmarks/first_run.py` relies on that."""
     _run(tmp_path)

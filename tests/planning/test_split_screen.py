@@ -99,6 +99,7 @@ def test_parts_of_a_timeline_and_its_file_keep_the_dividers() -> None:
 
 
 @pytest.mark.parametrize("settings", [[], ["plan.length=5", "plan.context=1"], ["plan.longest=100"]])
+@pytest.mark.slow
 def test_the_line_stays_straight_and_no_pane_runs_into_the_other(settings: list[str]) -> None:
     truth, masks = _divided(98, 4), box_masks(T, H, W, (70, 30, 60, 30))
     result = vidinpaint.inpaint(truth * ~masks[..., None], masks, grow=0, settings=settings)

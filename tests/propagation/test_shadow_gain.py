@@ -84,6 +84,7 @@ def test_the_ring_that_a_soft_gain_leaves_of_a_sharp_shadow_does_not_replace_the
     assert not lifted_share(truth * (shadow / gain)[..., None], truth, gain, ground, ~ground, 1.0).any()
 
 
+@pytest.mark.slow
 def test_what_only_the_shadow_has_seen_stays() -> None:
     """Specks that are there for one frame each: no other frame shows them."""
     truth = pan(T, H, W, 1.0) * np.float32(0.6) + np.float32(0.2)

@@ -2,6 +2,7 @@
 
 import cv2
 import numpy as np
+import pytest
 
 import vidinpaint
 from tests.scenes import box_masks, texture
@@ -41,6 +42,7 @@ def test_under_a_subtitle_on_something_that_no_other_frame_shows_stripes_go_on()
     assert np.abs(inpainted(truth, masks) - truth)[masks].mean() < 0.08  # a smooth fill errs by 0.25
 
 
+@pytest.mark.slow
 def test_lines_that_are_others_in_every_frame_go_on_under_a_subtitle() -> None:
     truth, masks = np.stack([texture(H, W)] * T), subtitle()
     truth[:, 150:210] = np.random.default_rng(0).uniform(0.1, 0.9, (T, 15, 1, 1)).repeat(4, 1)

@@ -51,6 +51,7 @@ def test_nothing_is_left_of_a_clock_that_is_found() -> None:
 
 
 @pytest.mark.parametrize(("lines", "turn"), [(NAME, Turn()), (CLOCK, Turn()), (CLOCK, Turn(1))])
+@pytest.mark.slow
 def test_only_digits_that_change_are_added_to_a_mark(lines: list[str], turn: Turn) -> None:
     frames, _, letters = _written(lines)
     box, stored = np.zeros((H, W), bool), turn.inverse()

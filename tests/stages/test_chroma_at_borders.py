@@ -7,6 +7,7 @@ from pathlib import Path
 
 import av
 import numpy as np
+import pytest
 
 import vidinpaint
 from tests.propagation.test_passers_by import MASKS, scene
@@ -64,11 +65,13 @@ def test_a_sky_with_a_clipped_colour_keeps_it_under_a_subtitle_as_the_exposure_c
     assert np.abs(_red(tmp_path / "result.mkv") - _red(clip))[masks[:, ::2, ::2]].mean() < 1.3  # was 2.8
 
 
+@pytest.mark.slow
 def test_somebody_with_a_flow_of_her_own(tmp_path: Path) -> None:
     frames, walker = scene()
     assert chroma_error(tmp_path, eight_bits(frames), MASKS, walker, "layers.on=false") < 4  # was 49
 
 
+@pytest.mark.slow
 def test_somebody_who_is_drawn_as_a_layer(tmp_path: Path) -> None:
     frames, walker, masks = street()
     frames[walker, 0] += 0.5

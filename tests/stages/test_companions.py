@@ -40,6 +40,7 @@ def test_companion_and_ground_are_nearer_to_the_truth(settings: tuple[str, ...])
     assert after > before + 1
 
 
+@pytest.mark.slow
 def test_a_box_elsewhere_does_not_harm_the_companion() -> None:
     beside_box = vidinpaint.inpaint(GIVEN, [REMOVED, "2,2,10,6"], shadows=False)
     alone, both = (psnr(result / 255, TRUTH / 255, dilate(REMOVED, 8)) for result in (_result(), beside_box))

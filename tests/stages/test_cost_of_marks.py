@@ -68,6 +68,7 @@ def removal(clip: Path, mask: Any, folder: Path) -> Callable[[], Any]:
     return lambda: vidinpaint.inpaint(clip, mask, folder / "out.mp4", pipeline="watermark_removal")
 
 
+@pytest.mark.slow
 def test_the_search_decodes_its_samples_once(long_clip: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     room(130, monkeypatch)
     asked, found = decoded_by(Detect, removal(long_clip, "mark", tmp_path), monkeypatch)
@@ -98,6 +99,7 @@ def test_the_network_restores_no_frames_of_the_context(monkeypatch: pytest.Monke
     assert len(seen) == 48
 
 
+@pytest.mark.slow
 def test_a_crop_is_held_once(monkeypatch: pytest.MonkeyPatch) -> None:
     frames = marked(60, 288, 512)
     run = partial(vidinpaint.inpaint, mask=BOXES[0], pipeline="watermark_removal", settings={"plan": {"margin": 512}})

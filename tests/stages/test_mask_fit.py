@@ -85,6 +85,7 @@ def with_shadow(margin: int, gain: float = 0.6) -> tuple[np.ndarray, np.ndarray,
 
 
 @pytest.mark.parametrize(("margin", "gain", "goes"), [(3, 0.6, True), (6, 0.6, False), (6, 0.3, True)])
+@pytest.mark.slow
 def test_a_shadow_goes_beside_a_narrow_margin_and_a_deep_one_beside_any(margin: int, gain: float, goes: bool) -> None:
     frames, masks, shadow = with_shadow(margin, gain)
     outside = changed(frames, masks)

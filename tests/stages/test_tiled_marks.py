@@ -51,6 +51,7 @@ def test_all_copies_are_found_and_nothing_else_changes() -> None:
     assert not (clean != MARKED)[:, ~dilate(LETTERS > 0, 6)].any()
 
 
+@pytest.mark.slow
 def test_copies_that_are_there_for_a_while_are_timed() -> None:
     frames = np.concatenate([np.repeat(np.rint(255 * TRUTH[:1]).astype(np.uint8), 24, axis=0), MARKED])
     found = find_marks(footage(frames), lambda _: [])
@@ -59,12 +60,14 @@ def test_copies_that_are_there_for_a_while_are_timed() -> None:
     assert draw(found, 30, 31, H, W)[0][LETTERS > 0.1].mean() > 0.98
 
 
+@pytest.mark.slow
 def test_a_copy_before_clutter_gains_from_the_others(monkeypatch: pytest.MonkeyPatch) -> None:
     shared = removed(dilate(LETTERS > 0, 3))
     monkeypatch.setattr(marks, "shared_templates", lambda *_: {})
     assert quality(shared, CLUTTER) > quality(removed(dilate(LETTERS > 0, 3)), CLUTTER) + 4
 
 
+@pytest.mark.slow
 def test_a_large_mark_is_restored_in_pieces_without_seams(monkeypatch: pytest.MonkeyPatch) -> None:
     whole = removed(dilate(LETTERS > 0, 3))
     monkeypatch.setattr(unblend, "WHOLE", 0)

@@ -124,6 +124,7 @@ def test_the_object_in_a_box_is_found_to_its_edge() -> None:
     assert similarity(found, truth[3]) > 0.8
 
 
+@pytest.mark.slow
 def test_an_object_in_haze_is_found_to_its_edge() -> None:
     frames, truth = flying_ball([(54, 54)])
     under_water = np.uint8(0.1 * frames[0] + (20, 90, 200))
@@ -149,6 +150,7 @@ def test_a_cap_that_the_network_misses_is_told_by_the_box(monkeypatch: pytest.Mo
     assert ObjectInBox()(frames[0], box)[36:47, 47:61].mean() > 0.9
 
 
+@pytest.mark.slow
 def test_a_box_in_which_nothing_stands_out_gives_an_ellipse() -> None:
     found = ObjectInBox()(np.full((HEIGHT, WIDTH, 3), 90, np.uint8), Box(40, 30, 40, 20))
     assert 0.5 < found[30:50, 40:80].mean() <= 1

@@ -114,6 +114,7 @@ def test_all_files_are_written(tmp_path: Path) -> None:
     assert [row["step"] for row in rows(tmp_path / "log.csv")] == [str(step) for step in range(1, 9)]
 
 
+@pytest.mark.slow
 def test_training_lowers_the_error(tmp_path: Path) -> None:
     trainer = Trainer("line", Line(), replace(TRAINING, steps=150, validate_every=150), tmp_path)
     trainer.run(quiet=True)

@@ -45,7 +45,7 @@ def pictures(recipe: Recipe) -> list[np.ndarray]:
     planes = []
     for index in range(format.colour_planes + format.alpha):
         rows, columns = format.plane_shape(index, height, width)
-        t, y, x = np.meshgrid(np.arange(len(recipe.pts)), np.arange(rows), np.arange(columns), indexing="ij")
+        t, y, x = np.ogrid[: len(recipe.pts), :rows, :columns]
         waves = 110 + 60 * np.sin((x + 3 * t) / 5 + index) * np.cos((y - 2 * t) / 7)
         values = (waves + noise.normal(0, 4, waves.shape)) * 2.0 ** (format.bits - 8)
         planes.append(np.clip(values, 0, 2**format.bits - 1).astype(format.dtype))
@@ -102,7 +102,7 @@ def _tag(target: av.VideoFrame | av.VideoCodecContext, recipe: Recipe) -> None:
 
 
 def _add_audio(container: av.container.OutputContainer, language: str) -> av.AudioStream:
-    stream = container.add_stream("aac", rate=16000)
+    stream = container.add_stream("aac", rate=16000, options={"aac_coder": "fast"})
     assert isinstance(stream, av.AudioStream)
     stream.metadata["language"] = language
     return stream

@@ -82,6 +82,7 @@ def test_captions_stay_with_their_frames(tmp_path: Path, codec: str, suffix: str
 
 
 @pytest.mark.parametrize(("codec", "suffix"), [("h264", ".ts"), ("hevc", ".mp4")])
+@pytest.mark.slow
 def test_also_between_groups_that_are_copied(tmp_path: Path, codec: str, suffix: str) -> None:
     source, output = write(tmp_path / f"in{suffix}", codec), tmp_path / "out.mp4"
     report = vidinpaint.inpaint(source, [f"{BOX}@0.1-0.3", f"{BOX}@3.4-3.6"], output, render="smart", settings=SETTINGS)

@@ -44,6 +44,7 @@ def test_a_faint_box_behind_letters_with_an_outline_is_masked() -> None:
 
 
 @pytest.mark.parametrize("words", [("Where?", "I was there all the time"), ("I was there all the time", "Where?")])
+@pytest.mark.slow
 def test_boxes_that_overlap_are_masked_to_their_corners(words: tuple[str, str]) -> None:
     assert_masked_exactly(*subtitled(background(FRAMES, 2), dict(zip(words, (138, 160))), 0.6))
 
@@ -59,12 +60,14 @@ def three_subtitles() -> tuple[np.ndarray, np.ndarray]:
     return np.concatenate([frames] * 3), np.concatenate([boxes] * 3)
 
 
+@pytest.mark.slow
 def test_a_thing_at_the_end_of_one_box_is_no_emblem() -> None:
     frames, boxes = three_subtitles()
     frames[:FRAMES, 132:166, 45:85][~boxes[:FRAMES, 132:166, 45:85]] = 230
     assert_masked_exactly(frames, boxes)
 
 
+@pytest.mark.slow
 def test_a_stripe_along_every_box_is_masked() -> None:
     frames, boxes = three_subtitles()
     stripes = np.roll(boxes, 6, 1) & ~boxes
@@ -72,6 +75,7 @@ def test_a_stripe_along_every_box_is_masked() -> None:
     assert_masked_exactly(frames, boxes | stripes)
 
 
+@pytest.mark.slow
 def test_a_dark_thing_that_passes_just_before_a_subtitle_is_not_its_box_on_its_way() -> None:
     frames, boxes = three_subtitles()
     frames[4:8, 132:166, 20:150] //= 4

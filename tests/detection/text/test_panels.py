@@ -158,6 +158,7 @@ def test_two_emoji_go_with_the_caption_that_they_have_pushed_out_of_the_middle()
     assert left(shown, Text().detect(footage(frames))) == 0
 
 
+@pytest.mark.slow
 def test_a_panel_stays_or_goes_by_what_its_line_says() -> None:
     panel = np.stack([area(BAR) & (5 <= t < 35) for t in range(40)])
     clip = footage(blend(painted(background(40, 0), lambda t: panel[t]), NAME, lambda t: 9 <= t < 31))

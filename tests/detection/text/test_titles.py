@@ -74,6 +74,7 @@ def test_a_title_is_masked_in_every_frame(motion: Motion, speed: int | None, lay
     assert not masks[SHOWN.stop + 3 :].any()
 
 
+@pytest.mark.slow
 def test_text_that_comes_and_goes_on_a_screen_in_the_scene_is_masked_only_if_asked_for() -> None:
     frames, text = titled(background(FRAMES, 0), lambda _: moved())
     frames, text = filmed(frames, drifts), filmed(text, drifts)

@@ -85,6 +85,7 @@ def properties(path: Path) -> tuple[Any, ...]:
         return video.width, video.height, video.average_rate, matrix, video.codec_context.colorspace
 
 
+@pytest.mark.slow
 def test_it_has_the_times_and_properties_of_the_source(tmp_path: Path) -> None:
     steps = np.random.default_rng(2).integers(200, 900, FRAMES)
     pts = tuple((np.cumsum(steps) - steps[0]).tolist())

@@ -46,6 +46,7 @@ def test_a_later_worker_reads_the_same_frames(tmp_path: Path, monkeypatch: pytes
 @pytest.mark.parametrize(
     "damage", [lambda _: b"", lambda data: data[:-99], lambda data: data[:300] + b"xx" + data[302:]]
 )
+@pytest.mark.slow
 def test_damaged_steps_are_computed_again(tmp_path: Path, damage: Callable[[bytes], bytes]) -> None:
     expected, files = completed(tmp_path), list(tmp_path.glob("*.npz"))
     assert files

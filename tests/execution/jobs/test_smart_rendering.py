@@ -90,6 +90,7 @@ def test_a_transport_stream_becomes_a_file_of_another_kind(tmp_path: Path) -> No
     check_shown(source, output)
 
 
+@pytest.mark.slow
 def test_hevc_keeps_the_tag_of_apples_players(tmp_path: Path) -> None:
     matroska, source, output = clip(tmp_path / "in.mkv", **X265), tmp_path / "in.mp4", tmp_path / "out.mp4"
     inpaint(matroska, source, mask="20,16,24,20@2.3-")

@@ -168,6 +168,7 @@ def another_output(folder: Path) -> None:
         ("ffv1", "a.mkv", 0),
     ],
 )
+@pytest.mark.slow
 def test_without_a_work_folder_the_clip_and_the_masks_are_named(
     tmp_path: Path, codec: str, name: str, beside: int, computed: list[tuple[int, int]]
 ) -> None:

@@ -232,6 +232,7 @@ def test_a_local_ray_for_one_clip(source: Path, tmp_path: Path) -> None:
     assert decoded(tmp_path)["ray.mp4"] == decoded(tmp_path)["serial.mp4"]
 
 
+@pytest.mark.slow
 def test_relative_paths_are_those_of_the_driver(
     cluster: Cluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -257,6 +258,7 @@ def make_fake() -> Any:
     return work
 
 
+@pytest.mark.slow
 def test_windows_that_need_a_gpu_get_one(monkeypatch: pytest.MonkeyPatch) -> None:
     """Also where the other workers hold all cores. A fake GPU: Ray does not check the number that it is given."""
     monkeypatch.delenv("CUDA_VISIBLE_DEVICES")
@@ -362,6 +364,7 @@ def test_a_port_of_something_else(monkeypatch: pytest.MonkeyPatch) -> None:
         RayPool(FAKE, f"127.0.0.1:{silent.getsockname()[1]}")
 
 
+@pytest.mark.slow
 def test_no_gpu_and_no_cluster() -> None:
     jobs = [job("learned", 6, frozenset({"gpu"}))]
     with pytest.raises(SettingError, match="GPU"), open_pool(WorkerOptions("ray", 1, "local"), jobs, FAKE):

@@ -45,8 +45,12 @@ def test_evaluate(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     write(clip, Recipe(size=(48, 64)))
     command = ["evaluate", str(clip), "--truth", str(clip), "--mask", MASK]
     assert main([*command, "--json", str(tmp_path / "e.json"), "--grow", "1", "--resize-mask"]) == 0
-    assert "PSNR" in capsys.readouterr().out
+    table, progress = capsys.readouterr()
+    assert "PSNR" in table
+    assert "100%" in progress
     assert json.loads((tmp_path / "e.json").read_text())["psnr"] == "inf"
+    assert main([*command, "--quiet"]) == 0
+    assert capsys.readouterr().err == ""
     assert main([*command, "--json"]) == 0
     assert json.loads(capsys.readouterr().out)["ssim"] == 1.0
     assert main(["evaluate", str(clip), "--json", "--truth", str(clip), "--mask", MASK]) == 0

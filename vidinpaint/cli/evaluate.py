@@ -13,6 +13,7 @@ from vidinpaint.cli.values import files
 from vidinpaint.core.errors import SettingError
 
 if TYPE_CHECKING:
+    from vidinpaint.core.progress import Progress
     from vidinpaint.evaluation.distribution.evaluation import DistributionEvaluation
     from vidinpaint.evaluation.evaluation import Evaluation
     from vidinpaint.evaluation.protocols.evaluation import ProtocolEvaluation
@@ -79,48 +80,56 @@ STANDARD_OUTPUT = "-"
         "--json", "json_file", is_flag=False, flag_value=STANDARD_OUTPUT, metavar="[FILE]", shell_complete=files,
         help="Print JSON instead of the table; with FILE, print the table and write JSON to FILE.",
     ),
+    take("quiet", help="Show no progress bar."),
     take("verbose"),
 )  # fmt: skip
 def command(
-    output: str, truth: str, distribution: bool, protocol: str | None, json_file: str | None, **options: Any
+    output: str,
+    truth: str,
+    distribution: bool,
+    protocol: str | None,
+    json_file: str | None,
+    quiet: bool,
+    **options: Any,
 ) -> None:
     """Measure a result against the true clip: PSNR, SSIM, MS-SSIM, HaarPSI, warping error and flicker."""
+    from vidinpaint.core.progress import ProgressBar, SilentProgress
     from vidinpaint.core.report import write_text
 
+    progress = SilentProgress() if quiet else ProgressBar()
     evaluation: DistributionEvaluation | Evaluation | ProtocolEvaluation
     if protocol:
-        evaluation = _protocol(output, truth, protocol, distribution=distribution, **options)
+        evaluation = _protocol(output, truth, progress, protocol, distribution=distribution, **options)
     else:
-        evaluation = (_distributions if distribution else _clips)(output, truth, **options)
+        evaluation = (_distributions if distribution else _clips)(output, truth, progress, **options)
     text = json.dumps(evaluation.to_json(), indent=2)
     if json_file and json_file != STANDARD_OUTPUT:
         write_text(Path(json_file), text + "\n")
     say(text if json_file == STANDARD_OUTPUT else evaluation.table(), sys.stdout)
 
 
-def _clips(output: str, truth: str, mask: tuple[str, ...], **options: Any) -> "Evaluation":
+def _clips(output: str, truth: str, progress: "Progress", mask: tuple[str, ...], **options: Any) -> "Evaluation":
     from vidinpaint.api import evaluate
-    from vidinpaint.core.progress import ProgressBar
 
     if not mask:
         raise SettingError("--mask, what was inpainted", "none", "Add it, or --distribution for two folders of images.")
-    return evaluate(output, truth, list(mask), progress=ProgressBar(), **options)
+    return evaluate(output, truth, list(mask), progress=progress, **options)
 
 
-def _distributions(output: str, truth: str, weights: tuple[str, ...], **others: Any) -> "DistributionEvaluation":
+def _distributions(
+    output: str, truth: str, progress: "Progress", weights: tuple[str, ...], **others: Any
+) -> "DistributionEvaluation":
     from vidinpaint.api import evaluate_distribution
-    from vidinpaint.core.progress import ProgressBar
 
     _require_none(others, "--distribution", "options of pairs and masks")
-    return evaluate_distribution(output, truth, weights=weights, progress=ProgressBar())
+    return evaluate_distribution(output, truth, weights=weights, progress=progress)
 
 
-def _protocol(output: str, truth: str, protocol: str, **others: Any) -> "ProtocolEvaluation":
-    from vidinpaint.core.progress import ProgressBar
+def _protocol(output: str, truth: str, progress: "Progress", protocol: str, **others: Any) -> "ProtocolEvaluation":
     from vidinpaint.evaluation.protocols.evaluate import evaluate_protocol
 
     _require_none(others, "--protocol", "masks and other metrics")
-    return evaluate_protocol(output, truth, protocol=protocol, progress=ProgressBar())
+    return evaluate_protocol(output, truth, protocol=protocol, progress=progress)
 
 
 def _require_none(others: dict[str, Any], option: str, kinds: str) -> None:

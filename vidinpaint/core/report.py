@@ -7,6 +7,7 @@ from typing import Any
 
 from vidinpaint.core.canvas import Source
 from vidinpaint.core.errors import OutputError
+from vidinpaint.core.phrases import number_of, quoted
 
 SOURCE_WORDS = {
     Source.PROPAGATED: "propagated from other frames",
@@ -74,7 +75,7 @@ class Report:
         """A few lines of plain text: size and time, sources of the pixels, check, notes, output."""
         rate = self.frames / self.total_seconds if self.total_seconds else 0.0
         duration = f"{self.total_seconds:.1f} s ({rate:.1f} frames per second)"
-        lines = [f"{self.frames} frames of {self.width} x {self.height} in {duration}"]
+        lines = [f"{number_of(self.frames, 'frame')} of {self.width} x {self.height} in {duration}"]
         if self.inpainted_pixels:
             shares = [
                 f"{share:.0%} {words}"
@@ -98,7 +99,7 @@ class Report:
             (self.windows_bad, "to look at"),
         )
         verdicts = [f"{count} {verdict}" for count, verdict in counts if count]
-        return ", ".join([f"{checked} {'window' if checked == 1 else 'windows'} checked", *verdicts])
+        return ", ".join([f"{number_of(checked, 'window')} checked", *verdicts])
 
     def advice(self) -> list[str]:
         """What to try against the faults of bad windows, a line each, such as "try: a larger mask (--grow 4)"."""
@@ -125,5 +126,5 @@ def write_text(path: Path, text: str) -> None:
     try:
         path.write_text(text, encoding="utf-8")
     except OSError as error:
-        actual = f"{error.strerror} at {str(path)!r}"
+        actual = f"{error.strerror} at {quoted(path)}"
         raise OutputError("to write a file", actual, "Check the path, its permissions and the free space.") from error

@@ -8,6 +8,7 @@ from pathlib import Path
 import numpy as np
 
 from vidinpaint.core.errors import MaskError
+from vidinpaint.core.phrases import number_of
 from vidinpaint.core.progress import Progress
 from vidinpaint.core.window import Box
 from vidinpaint.flow.dis import Dis
@@ -51,7 +52,7 @@ class EstimatedTemplate:
         """One line."""
         place = f"{self.box.x},{self.box.y},{self.box.width},{self.box.height}"
         colour = ",".join(map(str, self.colour))
-        count = f"{self.clips} clip{'s' * (self.clips != 1)}"
+        count = number_of(self.clips, "clip")
         return f"mark {place}  opacity {self.opacity:.2f}  colour {colour}  confidence {self.confidence:.2f}  {count}"
 
 

@@ -8,6 +8,7 @@ from threadpoolctl import ThreadpoolController
 
 from vidinpaint.core.errors import OutputError, SettingError
 from vidinpaint.core.jit_notice import show_compilation
+from vidinpaint.core.phrases import quoted
 from vidinpaint.core.progress import Progress
 from vidinpaint.core.report import Report
 from vidinpaint.core.settings import choose
@@ -44,7 +45,7 @@ def check_job(job: Job, debug: str | Path | None) -> None:
         if debug:
             Path(debug).mkdir(parents=True, exist_ok=True)
     except OSError as error:
-        actual = f"{str(debug)!r}: {error.strerror or error}"
+        actual = f"{quoted(debug)}: {error.strerror or error}"
         raise OutputError("a folder for debug images that can be written", actual, "Choose another folder.") from error
     if job.keep_work and not job.work:
         raise SettingError("a video file as output, to keep its work folder", "an array or a folder", "Omit keep_work.")
@@ -97,7 +98,7 @@ def _run_in_process(job: Job, frames: np.ndarray | None, progress: Progress, deb
         session.compute_missing(RUNNERS[job.runner])
         report = session.finish()
         if report is None:
-            actual = f"missing or changed files in {job.work!r}"
+            actual = f"missing or changed files in {quoted(job.work)}"
             raise OutputError("finished windows as they were stored", actual, "Run the same command again.")
         return report if job.output else session.frames
 

@@ -5,6 +5,7 @@ from fractions import Fraction
 from pathlib import Path
 
 from vidinpaint.core.errors import MaskError, SettingError
+from vidinpaint.core.phrases import quoted
 from vidinpaint.core.times import parse_time
 from vidinpaint.core.window import Box
 from vidinpaint.detection.footage import Footage
@@ -37,7 +38,7 @@ def _key(text: str, footage: Footage, tracker: Tracker) -> KeyMask:
         return _object_in_box(box, frame, footage, tracker)
     mask = read_mask_image(Path(place), MaskSize(footage.width, footage.height))
     if not mask.any():
-        raise MaskError("a mask that marks the object", f"{place!r}, which marks nothing", REMEDY)
+        raise MaskError("a mask that marks the object", f"{quoted(place)}, which marks nothing", REMEDY)
     return KeyMask(frame, mask)
 
 
@@ -50,7 +51,7 @@ def _masks_in(folder: Path, footage: Footage) -> list[KeyMask]:
             masks.append((frame, read_mask_image(path, size)))
     if not any(mask.any() for _, mask in masks):
         remedy = "Name each mask after its frame, counted from 0: 00000.png, 00012.png ..."
-        raise MaskError("masks with the numbers of their frames", f"none in {str(folder)!r}", remedy)
+        raise MaskError("masks with the numbers of their frames", f"none in {quoted(folder)}", remedy)
     return [KeyMask(frame, mask) for frame, mask in masks if mask.any()]
 
 

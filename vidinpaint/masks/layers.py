@@ -10,6 +10,7 @@ import numpy as np
 from vidinpaint.core import registry
 from vidinpaint.core.errors import MaskError
 from vidinpaint.core.orientation import Turn
+from vidinpaint.core.phrases import quoted
 from vidinpaint.masks.sources.interface import MaskSource, ReadMasks, TargetClip
 from vidinpaint.masks.specs import KINDS, MaskSpec
 from vidinpaint.masks.timing import frames_between
@@ -65,7 +66,7 @@ def source_of(spec: MaskSpec) -> MaskSource:
         if kind.accepts(spec.source):
             source: MaskSource = kind(spec.source)
             return source
-    raise MaskError("a mask", f"{str(spec.source)!r}, which does not exist", KINDS)
+    raise MaskError("a mask", f"{quoted(spec.source)}, which does not exist", KINDS)
 
 
 def check_masks(masks: object, shape: tuple[int, ...], name: str) -> None:

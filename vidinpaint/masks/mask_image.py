@@ -8,6 +8,7 @@ from pathlib import Path
 import numpy as np
 
 from vidinpaint.core.errors import ImageError, MaskError
+from vidinpaint.core.phrases import quoted
 from vidinpaint.core.tiff_directory import Directory
 from vidinpaint.masks.marked_pixels import BLACK, THRESHOLD, marked_pixels
 from vidinpaint.masks.mask_size import MaskSize
@@ -49,10 +50,10 @@ def _bytes(path: Path) -> np.ndarray:
     except OSError as error:
         reason = error.strerror or "unreadable"
         raise MaskError(
-            "a mask image", f"{str(path)!r} ({reason.lower()})", "Check the name and the permissions."
+            "a mask image", f"{quoted(path)} ({reason.lower()})", "Check the name and the permissions."
         ) from error
     if not data.size:
-        raise MaskError("a mask image", f"an empty file {str(path)!r}", _REMEDY)
+        raise MaskError("a mask image", f"an empty file {quoted(path)}", _REMEDY)
     return data
 
 

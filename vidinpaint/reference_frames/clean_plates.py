@@ -14,6 +14,7 @@ import numpy as np
 
 from vidinpaint.core.errors import ImageError, SettingError
 from vidinpaint.core.orientation import Turn
+from vidinpaint.core.phrases import quoted
 from vidinpaint.core.times import parse_time
 from vidinpaint.numerics.image_decoding import decode_upright
 from vidinpaint.reference_frames.alignment import ShotFrame
@@ -65,7 +66,7 @@ def read_plate(path: Path) -> np.ndarray:
         raise SettingError(f"a clean plate: {error.expected}", error.actual, error.remedy) from error
     except OSError as error:
         reason = (error.strerror or "unreadable").lower()
-        raise SettingError("a clean plate", f"{str(path)!r} ({reason})", REMEDY) from error
+        raise SettingError("a clean plate", f"{quoted(path)} ({reason})", REMEDY) from error
     return _rgb(picture)
 
 

@@ -12,6 +12,7 @@ from pathlib import Path
 from string import Template
 
 from vidinpaint.core.errors import OutputError
+from vidinpaint.core.phrases import quoted
 from vidinpaint.core.provenance import SOURCE_COLOURS
 from vidinpaint.core.report import Report, write_text
 from vidinpaint.reporting.before_after import before_and_after
@@ -29,7 +30,7 @@ def write_report(folder: Path, report: Report, evidence: Evidence) -> None:
     try:
         folder.mkdir(exist_ok=True)
     except OSError as error:
-        actual = f"{error.strerror} at {str(folder)!r}"
+        actual = f"{error.strerror} at {quoted(folder)}"
         raise OutputError("to make a folder for the report", actual, "Check the path and its permissions.") from error
     write_text(folder / JSON_FILE, json.dumps(report.to_json(), indent=2) + "\n")
     write_text(folder / PAGE, page(report, evidence))

@@ -8,6 +8,7 @@ from typing import ClassVar
 import numpy as np
 
 from vidinpaint.core.graph import Phase
+from vidinpaint.core.phrases import number_of
 from vidinpaint.core.progress import Progress
 from vidinpaint.core.ranges import merged
 from vidinpaint.core.settings import Settings, setting
@@ -227,7 +228,7 @@ def _completed(reader: Reader, timeline: Timeline, masks: Masks, fit: MaskFit) -
         note = f"{count} masks that are missing between others were made from these (--grow 0: none)"
         masks = masks.completed(MissingMasks(masks, fit.missing, timeline.shots, frames, motion), note)
     if fit.late:
-        when = f"{abs(fit.late)} frame{'s' * (abs(fit.late) > 1)} too {'late' if fit.late > 0 else 'early'}"
+        when = f"{number_of(abs(fit.late), 'frame')} too {'late' if fit.late > 0 else 'early'}"
         note = f"the masks come {when}: what they mark at the right time was inpainted, too (--grow 0: not)"
         masks = masks.completed(TimelyMasks(masks, fit.late, grey, motion), note)
     if fit.unsteady:

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from vidinpaint.core.errors import BatchError, WorkerError
+from vidinpaint.core.phrases import number_of
 from vidinpaint.execution.batch.batch_run import rows_of
 from vidinpaint.execution.batch.forecast import Forecast
 from vidinpaint.execution.batch.layout import Layout
@@ -36,7 +37,8 @@ class Total:
         busy = max(1, min(self.workers, len(windows)))
         lines = (
             *self.late,
-            f"{len(self.clips)} clips, {len(windows)} windows: about {duration(seconds / busy)} with --workers {busy} "
+            f"{number_of(len(self.clips), 'clip')}, {number_of(len(windows), 'window')}: "
+            f"about {duration(seconds / busy)} with --workers {busy} "
             f"({duration(seconds)} of one core), up to {sum(windows[:busy]) / 1000:.1f} GB of memory",
             f"The times may be wrong by a factor of {UNCERTAINTY}.",
         )

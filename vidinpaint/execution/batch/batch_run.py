@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from vidinpaint.core.errors import BatchError, ClipError, SettingError, StorageError
+from vidinpaint.core.phrases import quoted
 from vidinpaint.core.progress import ProgressBar, SilentProgress
 from vidinpaint.execution.batch.event_log import EventLog
 from vidinpaint.execution.batch.layout import Layout
@@ -63,7 +64,7 @@ def rows_of(source: str) -> list[Row]:
     found = find(source)
     if not found:
         remedy = f"Give a pattern in quotes, or a manifest ({', '.join(MANIFESTS)})."
-        raise ClipError("at least one clip", f"none for {source!r}", remedy)
+        raise ClipError("at least one clip", f"none for {quoted(source)}", remedy)
     return [Row(number, Path(), {"clip": clip}) for number, clip in enumerate(found, 1)]
 
 

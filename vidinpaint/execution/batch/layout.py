@@ -16,6 +16,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from vidinpaint.core.errors import OutputError
+from vidinpaint.core.phrases import quoted
 from vidinpaint.execution.batch.names import clip_id
 from vidinpaint.execution.storage.containment import make_inside
 from vidinpaint.execution.storage.folder import Folder, open_folder
@@ -66,7 +67,7 @@ class Layout:
         if is_url(self.place):
             return
         if Path(self.place).exists() and not Path(self.place).is_dir():
-            raise OutputError("a folder for the results", f"the file {self.place!r}", "Choose another name.")
+            raise OutputError("a folder for the results", f"the file {quoted(self.place)}", "Choose another name.")
         root = Path(self.root)
         for folder in (root, *(root / HIDDEN / name for name in ("", "clips", "done"))):
             make_inside(root, folder)
@@ -81,7 +82,7 @@ class Layout:
         """Raise `OutputError` if a file with the name of an output exists and is not a result of this batch."""
         own_result = exists(self.record(name)) or exists(join(self.work(name), "plan.json"))
         if not overwrite and not own_result and exists(self.output(name)):
-            actual = f"{self.output(name)!r}, which exists and is neither"
+            actual = f"{quoted(self.output(name))}, which exists and is neither"
             remedy = "Add --overwrite to replace it."
             raise OutputError("an output that is new or a result of this batch", actual, remedy)
 

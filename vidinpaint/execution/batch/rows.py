@@ -20,6 +20,7 @@ from pathlib import Path
 from typing import Any
 
 from vidinpaint.core.errors import SettingError
+from vidinpaint.core.phrases import quoted
 from vidinpaint.core.settings import choose
 from vidinpaint.execution.storage.places import is_url
 
@@ -67,11 +68,11 @@ def read_rows(manifest: Path) -> list[Row]:
         text = _text(manifest.read_bytes())
         rows = list(readers[manifest.suffix.lower()](text, manifest.parent))
     except OSError as error:
-        raise SettingError("a manifest", f"{str(manifest)!r}: {error.strerror}", "Check the path.") from error
+        raise SettingError("a manifest", f"{quoted(manifest)}: {error.strerror}", "Check the path.") from error
     except (csv.Error, tomllib.TOMLDecodeError, ValueError) as error:
-        raise SettingError("a manifest", f"{str(manifest)!r}: {error}", "Correct it.") from error
+        raise SettingError("a manifest", f"{quoted(manifest)}: {error}", "Correct it.") from error
     if not rows:
-        raise SettingError("a manifest with clips", f"{str(manifest)!r} without any clip", "List one clip per row.")
+        raise SettingError("a manifest with clips", f"{quoted(manifest)} without any clip", "List one clip per row.")
     for row in rows:
         _check_columns(row)
     return rows

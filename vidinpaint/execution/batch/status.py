@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from vidinpaint.core.errors import OutputError
+from vidinpaint.core.phrases import quoted
 from vidinpaint.execution.batch.batch_run import BATCH_FILE
 from vidinpaint.execution.batch.event_log import EVENTS_FILE
 from vidinpaint.execution.batch.layout import Layout
@@ -59,7 +60,7 @@ def _names(layout: Layout) -> list[str]:
         clips = json.loads(layout.hidden().text(BATCH_FILE) or "")["clips"]
         return [str(clip["output"]) for clip in sorted(clips, key=lambda clip: clip["line"])]
     except (ValueError, TypeError, KeyError) as error:
-        actual = f"{layout.place!r}, which holds none"
+        actual = f"{quoted(layout.place)}, which holds none"
         raise OutputError("the folder of a batch", actual, "Name the folder that was given with -o.") from error
 
 

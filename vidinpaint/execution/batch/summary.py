@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, fields
 from importlib.resources import files
 
+from vidinpaint.core.phrases import number_of
 from vidinpaint.reporting.markup import Markup, element, join, section, text
 
 STATUSES = ("done", "already done", "failed")
@@ -41,7 +42,7 @@ class Line:
 def totals(lines: Sequence[Line]) -> str:
     """The number of clips by status, and of bad windows, as one line."""
     counts = ", ".join(f"{sum(line.status == status for line in lines)} {status}" for status in STATUSES)
-    return f"{len(lines)} clips: {counts}; {sum(line.bad for line in lines)} bad windows"
+    return f"{number_of(len(lines), 'clip')}: {counts}; {number_of(sum(line.bad for line in lines), 'bad window')}"
 
 
 def to_csv(lines: Sequence[Line]) -> str:

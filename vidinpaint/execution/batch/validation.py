@@ -17,6 +17,7 @@ from typing import Any
 
 from vidinpaint.core.errors import BatchError, ClipError, MaskError, SettingError, VidinpaintError
 from vidinpaint.core.graph import SEGMENT, Graph
+from vidinpaint.core.phrases import quoted
 from vidinpaint.core.settings import Table, merge, parse_assignment
 from vidinpaint.core.times import parse_rate, parse_time, time_range
 from vidinpaint.execution.batch.layout import Layout
@@ -105,7 +106,7 @@ def validated_jobs(rows: Sequence[Row], layout: Layout, defaults: Defaults, sour
     if details:
         wrong = len({row.line for row in rows if row.problems})
         error = BatchError(
-            "a list of clips without mistakes", f"mistakes in {wrong} of {len(rows)} rows of {source!r}",
+            "a list of clips without mistakes", f"mistakes in {wrong} of {len(rows)} rows of {quoted(source)}",
             "No clip was processed; correct the rows and run the same command again.",
         )  # fmt: skip
         error.details, error.exit_code = details, SettingError.exit_code
@@ -166,7 +167,7 @@ class _Reader:
 
     def _clip(self, clip: str) -> int:
         if not exists(clip):
-            raise ClipError("a clip", f"{clip!r}, which does not exist", "Check the path.")
+            raise ClipError("a clip", f"{quoted(clip)}, which does not exist", "Check the path.")
         return max(1, stamp(clip)[0])
 
     def _masks(self, row: Row, clip: str) -> list[str]:
@@ -269,7 +270,7 @@ def _mask(text: str, base: Path) -> str:
         return text
     spec = parse_mask(joined)
     if isinstance(spec.source, Path) and not spec.source.exists():
-        raise MaskError("a mask", f"{str(spec.source)!r}, which does not exist", "Check the path.")
+        raise MaskError("a mask", f"{quoted(spec.source)}, which does not exist", "Check the path.")
     return joined
 
 

@@ -17,6 +17,7 @@ from vidinpaint.core.canvas import Canvas
 from vidinpaint.core.clip import Clip
 from vidinpaint.core.errors import StorageError
 from vidinpaint.core.graph import MASK, WRITTEN, Graph
+from vidinpaint.core.phrases import quoted
 from vidinpaint.core.ranges import Range
 from vidinpaint.core.window import Plan, Window
 from vidinpaint.execution.checkpoints.fingerprint import window_fingerprint
@@ -119,7 +120,7 @@ class LayerOutput:
     def _stored(self, name: str) -> Path:
         file = self._folder.file(name)
         if file is None:
-            actual = f"{self._folder.place!r} without {name}"
+            actual = f"{quoted(self._folder.place)} without {name}"
             raise StorageError("the stored pixels of the layer", actual, "Run the same command again.")
         return file
 

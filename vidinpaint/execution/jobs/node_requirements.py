@@ -10,6 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from vidinpaint.core.errors import VidinpaintError, WorkerError
+from vidinpaint.core.phrases import quoted
 from vidinpaint.execution.checkpoints.fingerprint import program
 from vidinpaint.execution.jobs.job import Job, split_mask
 from vidinpaint.execution.jobs.worker import Failed
@@ -69,17 +70,17 @@ class NodeRequirements:
     def _check_inputs(self) -> None:
         for kind, places in self.inputs.items():
             if places and not any(map(_is_there, places)):
-                raise WorkerError(f"the {kind} that the driver sees", f"no {places[0]!r}", _SHARE)
+                raise WorkerError(f"the {kind} that the driver sees", f"no {quoted(places[0])}", _SHARE)
 
     def _check_results(self) -> None:
         folder, temporary = os.path.dirname(self.written), tempfile.gettempdir()
         if self.written and not _is_there(self.written):
-            raise WorkerError(f"the folder {folder!r} as the driver sees it", "none or another", _SHARE)
+            raise WorkerError(f"the folder {quoted(folder)} as the driver sees it", "none or another", _SHARE)
         if is_url(self.written) and shutil.disk_usage(temporary).free < MIN_ROOM:
-            raise WorkerError(f"room in {temporary!r}", "a full disk", "Give the node a larger disk.")
+            raise WorkerError(f"room in {quoted(temporary)}", "a full disk", "Give the node a larger disk.")
         if self.written and not is_url(folder) and not os.access(folder, os.W_OK):
             remedy = "Start Ray as the same user on all nodes, and mount the disk for writing."
-            raise WorkerError(f"the right to write in {folder!r}", "none", remedy)
+            raise WorkerError(f"the right to write in {quoted(folder)}", "none", remedy)
 
 
 def _existing(places: Iterable[str]) -> list[str]:

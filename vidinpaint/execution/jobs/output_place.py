@@ -8,6 +8,7 @@ from pathlib import Path
 from vidinpaint.core.errors import OutputError
 from vidinpaint.core.graph import SEGMENT, Graph
 from vidinpaint.core.hidden_names import hidden_name
+from vidinpaint.core.phrases import quoted
 from vidinpaint.execution.jobs.job import Job, split_mask
 from vidinpaint.execution.storage.inputs import local_copy
 from vidinpaint.execution.storage.locks import lock_of, locked
@@ -46,7 +47,7 @@ def check_output_place(job: Job) -> None:
         check(Path(job.output), "" if is_url(job.clip) else job.clip, job.overwrite)
         check_no_mask(Path(job.output), [mask for mask in job.masks if isinstance(mask, str)])
     elif job.output and exists(job.output) and not job.overwrite:
-        raise OutputError("a new output", f"{job.output!r}, which exists", "Add --overwrite to replace it.")
+        raise OutputError("a new output", f"{quoted(job.output)}, which exists", "Add --overwrite to replace it.")
     if job.layer:
         _check_layer_place(job)
 
@@ -57,7 +58,7 @@ def _check_layer_place(job: Job) -> None:
         remedy = "Give such a name, and copy the layer elsewhere afterwards."
         raise OutputError("a layer in a .mov file (ProRes 4444) or in a folder (PNG)", repr(job.layer), remedy)
     if job.output and layer.resolve() == Path(job.output).resolve():
-        raise OutputError("a layer beside the output", f"{job.layer!r} for both", "Give the layer another name.")
+        raise OutputError("a layer beside the output", f"{quoted(job.layer)} for both", "Give the layer another name.")
     check = check_output_folder if is_folder(layer) else check_output
     check(layer, "" if is_url(job.clip) else job.clip, job.overwrite)
     check_no_mask(layer, [mask for mask in job.masks if isinstance(mask, str)])

@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from vidinpaint.core.errors import StorageError
+from vidinpaint.core.phrases import quoted
 from vidinpaint.execution.checkpoints.segment_store import sha256_of
 from vidinpaint.execution.jobs.completion_record import CompletionRecord
 from vidinpaint.execution.storage.folder import open_folder
@@ -62,6 +63,8 @@ def _copy(file: Path, place: str) -> None:
         folder.put(copy, name)
     except OSError as error:
         remedy = "Check the permissions and the free space."
-        raise StorageError("a file that can be copied", f"{place!r}: {error.strerror or error}", remedy) from error
+        raise StorageError(
+            "a file that can be copied", f"{quoted(place)}: {error.strerror or error}", remedy
+        ) from error
     finally:
         copy.unlink(missing_ok=True)

@@ -14,6 +14,7 @@ from typing import Literal
 
 from vidinpaint.core.errors import StageError, StorageError, VidinpaintError
 from vidinpaint.core.machine_memory import peak_memory
+from vidinpaint.core.phrases import quoted
 from vidinpaint.core.presets import load_pipeline
 from vidinpaint.core.report import Report
 from vidinpaint.core.unused_memory import return_unused_memory
@@ -36,7 +37,7 @@ class Task:
 
     def __str__(self) -> str:
         window = f"window {self.window} of " if self.kind == "inpaint" else ""
-        return f"{self.kind} {window}{self.job.clip!r}"
+        return f"{self.kind} {window}{quoted(self.job.clip)}"
 
 
 @dataclass(frozen=True)

@@ -8,6 +8,7 @@ from pathlib import Path
 import numpy as np
 
 from vidinpaint.core.errors import ClipError, OutputError
+from vidinpaint.core.phrases import quoted
 from vidinpaint.core.ranges import Range
 from vidinpaint.core.window import Box
 from vidinpaint.execution.redo.span import parse_span
@@ -50,7 +51,7 @@ class OldResult:
                     yield cls(place, reader, stream, writer)
             except CannotSplice as obstacle:
                 expected, remedy = "a result of which a part can be replaced", "Inpaint the whole clip again."
-                raise OutputError(expected, f"{place!r}: {obstacle}", remedy) from None
+                raise OutputError(expected, f"{quoted(place)}: {obstacle}", remedy) from None
 
     def span(self, text: str) -> Range:
         """The frames that `parse_span` reads."""
@@ -68,19 +69,19 @@ class OldResult:
         encoding, found = Encoding(self.stream.codec), []
         if source.info.format.kind == "grey" and self.stream.codec == "h264":  # FFmpeg decodes it with chroma
             remedy = "Inpaint the whole clip again; with --codec hevc, parts can be replaced afterwards."
-            raise OutputError("a result of which a part can be replaced", f"{self.place!r}: grey H.264", remedy)
+            raise OutputError("a result of which a part can be replaced", f"{quoted(self.place)}: grey H.264", remedy)
         for info, length in ((self.reader.info, len(self.stream.groups.pts)), (source.info, len(pts))):
             format, _ = encoding.pixel_format(info.format, info.width, info.height)
             found.append(f"{length} frames of {info.width} x {info.height} pixels ({format})")
         if found[0] != found[1]:
             remedy = "Name the clip that the result was made from. For a part of one, inpaint it with --keep-work."
-            raise ClipError(f"a clip of {found[0]} for {self.place!r}", f"{clip!r} of {found[1]}", remedy)
+            raise ClipError(f"a clip of {found[0]} for {quoted(self.place)}", f"{quoted(clip)} of {found[1]}", remedy)
         whole = Box(0, 0, source.info.width, source.info.height)
         both = (self.reader, self.stream.groups.pts), (source, pts)
         one, other = (rgb_from_planes(reader.read(times, frame, frame + 1), whole) for reader, times in both)
         if np.median(np.abs(one - other)) > _MAX_DIFFERENCE:
-            actual = f"{clip!r}, whose frame {frame} is another picture"
-            raise ClipError(f"the clip from which {self.place!r} was made", actual, "Check the names of both.")
+            actual = f"{quoted(clip)}, whose frame {frame} is another picture"
+            raise ClipError(f"the clip from which {quoted(self.place)} was made", actual, "Check the names of both.")
 
 
 @contextmanager

@@ -8,6 +8,7 @@ from typing import Any, Literal
 from vidinpaint.core.errors import OutputError, SettingError
 from vidinpaint.core.graph import SEGMENT
 from vidinpaint.core.jit_notice import show_compilation
+from vidinpaint.core.phrases import quoted
 from vidinpaint.core.presets import load_pipeline
 from vidinpaint.core.progress import Progress, SilentProgress
 from vidinpaint.core.report import Report
@@ -75,11 +76,13 @@ def redo(
     store = DiskStore(open_folder(work_folder(place)))
     with output_lock(place), compile_alongside(True) as start, show_compilation(progress, start):
         if not exists(place):
-            raise OutputError("a result to make a part of again", f"{place!r}, which does not exist", "Check its name.")
+            raise OutputError(
+                "a result to make a part of again", f"{quoted(place)}, which does not exist", "Check its name."
+            )
         kept = KeptResult.read(store, place)
-        actual = f"{place!r} alone"
+        actual = f"{quoted(place)} alone"
         if kept and sha256_of(local_copy(place)) != kept.output_sha256:
-            kept, actual = None, f"{place!r}, which has changed since its work folder was kept"
+            kept, actual = None, f"{quoted(place)}, which has changed since its work folder was kept"
         if kept is None and (clip is None or mask is None):
             remedy = "Name both with --clip and --mask, as in the first run; --keep-work remembers them."
             raise OutputError("the clip and the masks of a result", actual, remedy)
@@ -91,7 +94,7 @@ def redo(
         if layer is None:
             layer = job.layer if Path(job.layer).exists() else ""
         elif not Path(layer).exists():
-            raise OutputError("the layer of the result", f"{str(layer)!r}, which does not exist", "Check its name.")
+            raise OutputError("the layer of the result", f"{quoted(layer)}, which does not exist", "Check its name.")
         job = replace(job, clip=job.clip if clip is None else str(clip), masks=masks, layer=str(layer))
         check_output_place(job)
         widened = 0 if grow is None or mask is not None else AUTO if grow == "auto" else grow

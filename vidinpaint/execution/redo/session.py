@@ -13,6 +13,7 @@ import numpy as np
 
 from vidinpaint.core.errors import ClipError, SettingError
 from vidinpaint.core.graph import CHECKED, MARKS, MASKS, PLAN, SEGMENT
+from vidinpaint.core.phrases import quoted
 from vidinpaint.core.progress import Progress
 from vidinpaint.core.ranges import Range, between, divided
 from vidinpaint.core.report import Report
@@ -111,7 +112,9 @@ class RedoSession:
         found = content_of(local_copy(clip))
         if self._kept and found != known["sha256"]:
             remedy = "Restore it, or inpaint the whole clip again."
-            raise ClipError("the clip that the result was made from", f"{clip!r}, which has changed since", remedy)
+            raise ClipError(
+                "the clip that the result was made from", f"{quoted(clip)}, which has changed since", remedy
+            )
         return found
 
     def _values(self, reader: Reader, pts: np.ndarray, span: Range) -> tuple[dict[str, Any], list[str]]:

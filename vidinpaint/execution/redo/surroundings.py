@@ -10,6 +10,7 @@ import numpy as np
 from vidinpaint.core.closed_groups import ClosedGroups
 from vidinpaint.core.errors import ClipError
 from vidinpaint.core.graph import PLAN, Graph
+from vidinpaint.core.phrases import quoted
 from vidinpaint.core.progress import Progress
 from vidinpaint.core.ranges import Range
 from vidinpaint.core.window import Plan
@@ -48,6 +49,6 @@ def look_around(
     timeline: Timeline = graph.run("plan", inputs, lambda _: nullcontext(), keep=True, known=others)[_TIMELINE]
     if not np.array_equal(timeline.pts, pts):
         remedy = "Inpaint it with --keep-work, which remembers the frames that can be read."
-        raise ClipError("a clip without damage", f"{reader.info.path!r}, in which frames are missing", remedy)
+        raise ClipError("a clip without damage", f"{quoted(reader.info.path)}, in which frames are missing", remedy)
     plan = Plan(timeline.pts, timeline.time_base, timeline.shots, (), ((0, len(timeline)),))
     return {_TIMELINE: timeline, PLAN: plan}

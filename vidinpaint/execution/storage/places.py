@@ -13,6 +13,7 @@ from typing import Any
 
 from vidinpaint.core.errors import SettingError, StorageError
 from vidinpaint.core.natural_order import natural_order
+from vidinpaint.core.phrases import quoted
 
 _URL = re.compile(r"[a-z][a-z0-9+.-]+://", re.IGNORECASE)
 
@@ -63,12 +64,14 @@ def storage_errors(place: str) -> Iterator[None]:
     except StorageError:
         raise
     except FileNotFoundError as error:
-        raise StorageError("a file or folder", f"{place!r}, which does not exist", "Check the path or URL.") from error
+        raise StorageError(
+            "a file or folder", f"{quoted(place)}, which does not exist", "Check the path or URL."
+        ) from error
     except ImportError as error:
         remedy = "Install the package that it names; for s3:// use pip install 'vidinpaint[s3]'."
-        raise StorageError("a URL that can be opened", f"{place!r}: {error}", remedy) from error
+        raise StorageError("a URL that can be opened", f"{quoted(place)}: {error}", remedy) from error
     except Exception as error:  # every protocol raises its own errors
-        actual = f"{place!r}: {type(error).__name__}: {' '.join(str(error).split())[:200]}"
+        actual = f"{quoted(place)}: {type(error).__name__}: {' '.join(str(error).split())[:200]}"
         remedy = "Check the path or URL, the permissions, the free space and the network."
         raise StorageError("storage that can be reached", actual, remedy) from error
 
@@ -92,7 +95,7 @@ def stamp(place: str) -> tuple[int, str]:
         with storage_errors(place):
             found = [(name, int(info.get("size") or 0), _version(info)) for name, info in listing(system, path)]
         if not found:
-            raise StorageError("a file or folder", f"{place!r}, which does not exist", "Check the path or URL.")
+            raise StorageError("a file or folder", f"{quoted(place)}, which does not exist", "Check the path or URL.")
     else:
         with storage_errors(place):
             files = files_in(Path(place)) if Path(place).is_dir() else [Path(place)]

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 import numpy as np
 
 from vidinpaint.core.errors import MaskError
+from vidinpaint.core.phrases import number_of
 from vidinpaint.masks.sources.interface import MaskSource, ReadMasks, TargetClip, as_mask
 
 
@@ -26,7 +27,7 @@ class Array(MaskSource):
         if len(masks) != len(clip.pts):
             raise MaskError(
                 f"a mask array with one mask for each of the {clip.total} frames",
-                f"{len(masks)} masks",
+                number_of(len(masks), "mask"),
                 "Give (H, W) if one mask is for all frames.",
             )
         clip.size.fit(as_mask(masks[0]), clip.name)

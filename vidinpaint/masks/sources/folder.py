@@ -9,6 +9,7 @@ import numpy as np
 from vidinpaint.core.errors import MaskError
 from vidinpaint.core.natural_order import natural_order
 from vidinpaint.core.numbering import missing_numbers, numbers_of, ranges_in_words, ranges_of
+from vidinpaint.core.phrases import number_of, quoted
 from vidinpaint.masks.mask_image import EXTENSIONS, read_mask_image
 from vidinpaint.masks.sources.interface import MaskSource, ReadMasks, TargetClip
 from vidinpaint.masks.sources.recent_masks import RecentMasks
@@ -49,7 +50,7 @@ class Folder(MaskSource):
         missing = [number for number in wanted.values() if number not in by_number]
         astray = sorted(set(numbers) - set(clip.numbers))
         if missing and astray:
-            found = f"none for {ranges_in_words(ranges_of(missing))} in {str(self.path)!r}"
+            found = f"none for {ranges_in_words(ranges_of(missing))} in {quoted(self.path)}"
             found += f", and some for {ranges_in_words(ranges_of(astray))}, of which there is no frame"
             remedy = "Rename the masks to the numbers of their frames; a frame without anything to inpaint needs none."
             raise MaskError("a mask of the same number for each frame", found, remedy)
@@ -88,7 +89,7 @@ class Folder(MaskSource):
         if len(images) != len(clip.pts):
             raise MaskError(
                 f"a folder with one image or with {clip.total}, one for each frame of the clip",
-                f"{len(images)} images in {str(self.path)!r}",
+                f"{number_of(len(images), 'image')} in {quoted(self.path)}",
                 "Write one mask for each frame, limit them to a part of the clip with @START-END, or let the object "
                 f"be followed where a mask is missing, with track:{self.path}.",
             )
@@ -106,7 +107,7 @@ class Folder(MaskSource):
         try:
             files = natural_order(file for file in self.path.iterdir() if file.is_file())
         except OSError as error:
-            actual = f"{str(self.path)!r}, which cannot be read"
+            actual = f"{quoted(self.path)}, which cannot be read"
             raise MaskError("a folder of masks", actual, "Check its permissions.") from error
         shown = [file for file in files if not file.name.startswith(".")]
         images = [file for file in shown if file.suffix.lower() in EXTENSIONS]
@@ -114,7 +115,7 @@ class Folder(MaskSource):
         if others:
             names = ", ".join(map(repr, others[:3])) + (f" and {len(others) - 3} more" if others[3:] else "")
             if not images:
-                actual = f"{str(self.path)!r} with nothing but {names}"
+                actual = f"{quoted(self.path)} with nothing but {names}"
                 raise MaskError("a folder with images that can be read", actual, "Convert the masks to .png.")
             clip.note(f"files in {self.path.name!r} that are not used, because they cannot be read as images: {names}")
         return images

@@ -7,6 +7,7 @@ from pathlib import Path
 import numpy as np
 
 from vidinpaint.core.errors import ClipError, MaskError
+from vidinpaint.core.phrases import number_of, quoted
 from vidinpaint.masks.marked_pixels import marked_pixels
 from vidinpaint.masks.mask_size import MaskSize
 from vidinpaint.masks.sources.image import Image
@@ -54,7 +55,7 @@ class Video(MaskSource):
 
     def _video(self, clip: TargetClip) -> MaskVideo:
         if not self.path.stat().st_size:
-            raise MaskError(EXPECTED, f"an empty file {str(self.path)!r}", REMEDY)
+            raise MaskError(EXPECTED, f"an empty file {quoted(self.path)}", REMEDY)
         if clip.read_video is None:
             actual = f"{clip.name}, an animation or in a format that cannot be read as an image"
             raise MaskError("a mask (an image or a folder of images)", actual, _REMEDY_FOR_ONE)
@@ -84,7 +85,7 @@ def _read_masks(video: MaskVideo, numbers: np.ndarray, size: MaskSize, name: str
             masks[number] = size.fit(marked_pixels(frame, f"frame {number} of {name}"), name)
     if len(masks) < len(shown):
         raise MaskError(
-            f"{high} frames in the mask video",
+            f"{number_of(high, 'frame')} in the mask video",
             f"{low + len(masks)} readable frames in {name}",
             "The file may be damaged: write it again.",
         )

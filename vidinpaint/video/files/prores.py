@@ -10,6 +10,7 @@ import numpy as np
 
 from vidinpaint.core.clip import Clip
 from vidinpaint.core.errors import OutputError
+from vidinpaint.core.phrases import quoted
 from vidinpaint.video.atomic_output import publish, temporary_folder
 from vidinpaint.video.containers.kinds import container_kind
 from vidinpaint.video.containers.mux import first_stamp, tag_video
@@ -70,7 +71,7 @@ class ProResWriter:
         data = next((data for number, data in self._old if number == index), None)
         if data is None:
             expected = f"a layer of {len(self._pts)} frames, as --layer writes it"
-            raise OutputError(expected, f"another file in {str(self._output)!r}", "Inpaint the whole clip again.")
+            raise OutputError(expected, f"another file in {quoted(self._output)}", "Inpaint the whole clip again.")
         with output_errors(self._output):
             self._store(index, data)
 

@@ -6,6 +6,7 @@ from fractions import Fraction
 import numpy as np
 from av.video.stream import VideoStream
 
+from vidinpaint.core.phrases import number_of
 from vidinpaint.video.files.decoder import Decoder
 from vidinpaint.video.time_stamps.clock import Clock
 
@@ -65,7 +66,7 @@ def frame_notes(decoder: Decoder, base: Fraction) -> list[str]:
             "the result has one throughout"
         )
     if decoder.leading:
-        count = f"{decoder.leading} picture{'s' * (decoder.leading != 1)}"
+        count = number_of(decoder.leading, "picture")
         notes.append(f"the file begins with {count} that cannot be decoded: left out, so the clip begins later")
     return notes
 
@@ -86,7 +87,7 @@ def gap_notes(decoder: Decoder, stamps: np.ndarray, base: Fraction) -> list[str]
     count = int((np.round(steps[wide] / step) - 1).sum())
     first, last = (float(int(stamps[place]) * base - clock.zero) for place in np.flatnonzero(wide)[[0, -1]])
     where = f"behind {first:.2f} s" if wide.sum() == 1 else f"between {first:.2f} and {last:.2f} s"
-    return [f"about {_number(count)} missing in the source, {where}: the frame before lasts longer there"]
+    return [f"about {number_of(count, 'frame')} missing in the source, {where}: the frame before lasts longer there"]
 
 
 def end_notes(clock: Clock, stamps: np.ndarray, stream: VideoStream, announced: Fraction | None) -> list[str]:
@@ -106,8 +107,4 @@ def _ratio(aspect: Fraction) -> str:
 
 
 def _frames(stamps: Collection[int]) -> str:
-    return _number(len(stamps))
-
-
-def _number(count: int) -> str:
-    return f"{count} frame{'s' * (count != 1)}"
+    return number_of(len(stamps), "frame")

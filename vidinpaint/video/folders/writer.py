@@ -10,6 +10,7 @@ import numpy as np
 from vidinpaint.core.clip import Clip
 from vidinpaint.core.errors import OutputError
 from vidinpaint.core.orientation import UPRIGHT, exif_turn, upright_block
+from vidinpaint.core.phrases import number_of
 from vidinpaint.numerics.threads import few_at_once
 from vidinpaint.video.arrays.writer import rgb8
 from vidinpaint.video.atomic_output import check_output, publish, temporary_folder
@@ -74,7 +75,7 @@ class FolderWriter:
         format = self._reader.info.format
         notes = ["a folder of frames keeps no sound, subtitles or time stamps"] if not self._sources else []
         notes += [
-            f"frames as PNG do not keep {name} ({count} frame{'s' * (count != 1)})"
+            f"frames as PNG do not keep {name} ({number_of(count, 'frame')})"
             for name, count in sorted(self._lost.items())
         ]
         if format.kind == "yuv" or (format.kind == "rgb" and format.bits not in (8, 16)):

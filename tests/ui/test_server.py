@@ -176,10 +176,8 @@ def test_the_command_line_names_the_masks_that_are_written(opened: Client, tmp_p
     masks = tmp_path / "my clean_mask.png"
     assert (cv2.imread(str(masks), cv2.IMREAD_GRAYSCALE) > 0).sum() == 40 * 20
     command = opened.post("command", **values)["command"]
-    assert (
-        f"--mask '{masks}' --config=best --grow=4 --set=flow.passes=2 --keep-work -o '{tmp_path}/my clean.mp4'"
-        in command
-    )
+    mask, output = (f'"{path}"' if os.name == "nt" else f"'{path}'" for path in (masks, values["output"]))
+    assert f"--mask {mask} --config=best --grow=4 --set=flow.passes=2 --keep-work -o {output}" in command
 
 
 @pytest.mark.parametrize(
@@ -188,7 +186,7 @@ def test_the_command_line_names_the_masks_that_are_written(opened: Client, tmp_p
         ({"grow": 0}, "--grow=0 --keep-work"),
         ({"shadows": "ground"}, "--set=shadows.when=ground --keep-work"),
         ({"shadows": "always", "codec": "hevc"}, "--shadows --codec=hevc --keep-work"),
-        ({"shadows": "never", "layer": True}, "--no-shadows --layer={folder}/clean_layer.mov --keep-work"),
+        ({"shadows": "never", "layer": True}, "--no-shadows --layer={layer} --keep-work"),
     ],
 )
 def test_options_are_words_of_the_command_line(
@@ -196,7 +194,7 @@ def test_options_are_words_of_the_command_line(
 ) -> None:
     opened.post("draw", tool="box", points=[[20, 30], [60, 50]], frame=0, width=5, item=0)
     command = opened.post("command", output=str(tmp_path / "clean.mp4"), **values)["command"]
-    assert f"clean_mask.png {words.format(folder=tmp_path)} -o " in command
+    assert f"clean_mask.png {words.format(layer=tmp_path / 'clean_layer.mov')} -o " in command
 
 
 def test_an_output_that_cannot_be_written_is_refused_at_once(opened: Client, clip: Path, tmp_path: Path) -> None:
@@ -243,4 +241,4 @@ def test_objects_get_masks_of_their_own(opened: Client, tmp_path: Path, grow: st
     opened.post("draw", tool="box", points=[[20, 30], [60, 50]], frame=0, width=5, item=0)
     opened.session._steps.append((*opened.session.selection, Item(9, "object")))
     command = opened.post("command", output=str(tmp_path / "clean.mp4"), grow=grow)["command"]
-    assert f"--mask {tmp_path}/clean_masks --mask {tmp_path}/clean_mask.png {words} --keep-work" in command
+    assert f"--mask {tmp_path / 'clean_masks'} --mask {tmp_path / 'clean_mask.png'} {words} --keep-work" in command

@@ -8,6 +8,7 @@ import numpy as np
 import pytest
 
 from tests.images.files import exif, picture, tiff, write
+from tests.links import make_link
 from tests.video.test_results import LOSSLESS, SHORT, decoded, run
 from vidinpaint.core.errors import ClipError
 from vidinpaint.video.folders.still_metadata import still_metadata
@@ -90,7 +91,7 @@ def test_frames_that_opencv_decodes_wrongly_are_refused_or_decoded_rightly(tmp_p
 
 def test_a_link_that_leads_nowhere_is_a_missing_frame(tmp_path):
     folder(tmp_path / "in", count=2)
-    (tmp_path / "in" / "frame2.png").symlink_to(tmp_path / "nowhere.png")
+    make_link(tmp_path / "in" / "frame2.png", tmp_path / "nowhere.png")
     with pytest.raises(ClipError, match=r"frame2.png.*lead nowhere"):
         open_reader(tmp_path / "in")
 

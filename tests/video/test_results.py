@@ -297,6 +297,7 @@ with open_reader(sys.argv[1]) as reader:
 """
 
 
+@pytest.mark.skipif(sys.platform == "win32", reason="the size of files cannot be limited")
 @pytest.mark.parametrize("limit", [20_000, 90_000])
 def test_a_full_disk_is_a_one_line_error_and_leaves_no_file(tmp_path, limit):
     source = tmp_path / "in.mp4"

@@ -14,6 +14,7 @@ import pytest
 
 from tests import interruptible
 from tests.execution.batch.batches import MASK, QUICK, clips, damage, decoded, events, listing, pixels, stable_records
+from tests.links import make_link
 from vidinpaint.cli import main
 
 
@@ -176,15 +177,15 @@ def test_links_do_not_lead_out_of_the_folder(tmp_path: Path) -> None:
     clips(source, 1)
     away.mkdir()
     out.mkdir()
-    os.symlink(away, out / ".vidinpaint")
+    make_link(out / ".vidinpaint", away)
     assert batch(source / "*.mp4", "--mask", MASK, "-o", out) == 2
     (out / ".vidinpaint").unlink()
     (out / ".vidinpaint").mkdir()
     (away / "file.mp4").write_text("precious")
-    os.symlink(away / "file.mp4", out / ".vidinpaint" / "events.jsonl")
+    make_link(out / ".vidinpaint" / "events.jsonl", away / "file.mp4")
     assert batch(source / "*.mp4", "--mask", MASK, "-o", out) == 2
     (out / ".vidinpaint" / "events.jsonl").unlink()
-    os.symlink(away / "file.mp4", out / "00.mp4")
+    make_link(out / "00.mp4", away / "file.mp4")
     assert batch(source / "*.mp4", "--mask", MASK, "-o", out, "--overwrite") == 0
     assert (away / "file.mp4").read_text() == "precious"  # the link was replaced, not followed
     assert not (out / "00.mp4").is_symlink()

@@ -1,7 +1,6 @@
 """Manifests: their forms, and that all mistakes in one are reported at once."""
 
 import json
-import os
 import re
 from pathlib import Path
 from typing import Any
@@ -10,6 +9,7 @@ import cv2
 import numpy as np
 import pytest
 
+from tests.links import make_link
 from tests.video.clips import Recipe, write
 from vidinpaint.core.errors import BatchError, ClipError, SettingError
 from vidinpaint.execution.batch.batch_run import rows_of
@@ -163,7 +163,7 @@ def test_a_pattern_is_a_list(folder: Path, monkeypatch: pytest.MonkeyPatch) -> N
     defaults = Defaults(masks=["masks/{stem}.png"], name="{stem}_clean.mp4")
     entries = validated_jobs(rows, Layout("out"), defaults, "*.mp4")
     assert {entry.name for entry in entries} == {"a_clean.mp4", "b_clean.mp4", "c_clean.mp4"}
-    masks = sorted(mask for entry in entries for mask in entry.job.masks)
+    masks = sorted(Path(mask).as_posix() for entry in entries for mask in entry.job.masks)
     assert masks == ["masks/a.png", "masks/b.png", "masks/c.png"]
     with pytest.raises(ClipError, match="none for"):
         rows_of(str(folder / "*.avi"))
@@ -186,14 +186,16 @@ def test_a_column_names_the_method(folder: Path, column: str) -> None:
     ],
 )  # fmt: skip
 def test_no_name_leads_out_of_the_folder(folder: Path, output: str) -> None:
-    os.symlink(folder, folder / "out" / "link")
-    os.symlink("circle", folder / "out" / "circle")
+    if output.startswith(("link/", "circle/")):
+        make_link(folder / "out" / "link", folder)
+        make_link(folder / "out" / "circle", "circle")
+    before = set((folder / "out").iterdir())
     (folder / "l.jsonl").write_text(json.dumps({"clip": "a.mp4", "mask": MASK, "output": output}) + "\n")
     with pytest.raises(BatchError) as caught:
         validated_jobs(read_rows(folder / "l.jsonl"), Layout(str(folder / "out")), Defaults(), "l.jsonl")
     assert len(caught.value.details) == 1
     assert "line 1" in caught.value.details[0]
-    assert sorted(path.name for path in (folder / "out").iterdir()) == ["circle", "link"]
+    assert set((folder / "out").iterdir()) == before
 
 
 @pytest.mark.parametrize(

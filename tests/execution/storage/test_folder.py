@@ -6,6 +6,7 @@ from types import SimpleNamespace
 
 import pytest
 
+from tests.links import make_link
 from vidinpaint.core.errors import SettingError, StorageError
 from vidinpaint.execution.storage.folder import Folder, open_folder
 from vidinpaint.execution.storage.places import exists, find, join, stamp
@@ -86,7 +87,7 @@ def test_places(place: str) -> None:
     assert exists(join(place, "a.mp4"))
     assert exists(place)
     assert not exists(join(place, "c.mp4"))
-    assert [found.rpartition("/")[2] for found in find(join(place, "*.mp4"))] == ["a.mp4", "b.mp4"]
+    assert [Path(found).name for found in find(join(place, "*.mp4"))] == ["a.mp4", "b.mp4"]
     assert all(exists(found) for found in find(join(place, "*.mp4")))
     before = stamp(place)
     assert before[0] == 3
@@ -100,7 +101,7 @@ def test_places(place: str) -> None:
 def test_links_are_not_removed(tmp_path: Path) -> None:
     (tmp_path / "real").mkdir()
     (tmp_path / "real" / "precious").touch()
-    (tmp_path / "link").symlink_to(tmp_path / "real")
+    make_link(tmp_path / "link", tmp_path / "real")
     with pytest.raises(StorageError, match="link"):
         open_folder(str(tmp_path / "link")).clear()
     assert (tmp_path / "real" / "precious").exists()

@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.links import make_link
 from vidinpaint.core.errors import StorageError
 from vidinpaint.execution.storage.folder import open_folder
 from vidinpaint.execution.storage.inputs import CACHE, LIMIT, cache_folder, local_copy
@@ -64,7 +65,7 @@ def test_the_cache_keeps_its_limit_and_inputs_in_use(bucket: str, monkeypatch: p
 
 def test_a_cache_folder_of_another_user_is_refused(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (tmp_path / "theirs").mkdir()
-    (tmp_path / "link").symlink_to(tmp_path / "theirs")
+    make_link(tmp_path / "link", tmp_path / "theirs")
     monkeypatch.setenv(CACHE, str(tmp_path / "link"))
     with pytest.raises(StorageError, match="cache"):
         cache_folder()

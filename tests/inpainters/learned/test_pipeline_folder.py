@@ -11,6 +11,7 @@ import pytest
 import torch
 from safetensors.torch import load_file, save_file
 
+from tests.links import make_link
 from tests.scenes import texture
 from tests.small_pipelines import write_small_pipeline
 from tests.weights.test_loading import Bomb
@@ -161,7 +162,7 @@ def test_a_class_that_transformers_has_renamed(folder: Path) -> None:
 def test_a_folder_among_the_weights_is_found(whole: Path, weights_folder: Path) -> None:
     assert "stable-diffusion-inpainting/ from https://" in StableDiffusion().unavailable_reason()
     link = weights_folder / "stable-diffusion-inpainting"
-    link.symlink_to(whole)
+    make_link(link, whole)
     try:
         assert StableDiffusion().unavailable_reason() == ""
         assert StableDiffusion().weights_path() == StableDiffusion(weights="stable_diffusion_15").weights_path() == link

@@ -32,7 +32,7 @@ def test_a_disk_that_is_not_mounted(requirements: NodeRequirements, tmp_path: Pa
     (tmp_path / folder).mkdir()
     requirements(Inpainted(1))
     for answer in (None, Failed(ClipError("", "", ""))):
-        with pytest.raises(WorkerError, match=re.escape(str(tmp_path / folder))):
+        with pytest.raises(WorkerError, match=re.escape(f"{tmp_path}/{folder}")):
             requirements(answer)
 
 

@@ -75,6 +75,13 @@ def test_compilation_is_named_once_and_then_ends() -> None:
     assert gc.isenabled()  # it pauses while compiling
 
 
+def test_a_task_without_work_has_no_bar(capsys: pytest.CaptureFixture[str]) -> None:
+    bar = ProgressBar()
+    bar.begin("estimate marks", 0, unit="mark")
+    bar.end()
+    assert capsys.readouterr().err == ""
+
+
 def test_the_bar_shows_units(capsys: pytest.CaptureFixture[str]) -> None:
     bar = ProgressBar()
     bar.begin("telea", 3, unit="pixel")

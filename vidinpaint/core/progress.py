@@ -52,6 +52,8 @@ class ProgressBar:
 
     def begin(self, task: str, total: int | None, unit: str = "frame") -> None:
         self.end()
+        if total == 0:  # nothing to wait for
+            return
         interval = 0.1 if sys.stderr.isatty() else 10.0  # seconds; few lines for a log file
         self._bar = tqdm(total=total, desc=task, unit=unit, file=sys.stderr, dynamic_ncols=True, mininterval=interval)
 

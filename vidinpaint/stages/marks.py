@@ -61,8 +61,7 @@ class EstimateMarks(Settings):
         shortest = min(self.shortest, len(given_masks))
         kinds = {region: _found_as(region, info, detections) for region in still_regions(given_masks, shortest)}
         kinds = {region: own for region, own in kinds.items() if own != {"text"}}
-        if kinds:
-            progress.begin("estimate marks", len(kinds), "mark")
+        progress.begin("estimate marks", len(kinds), "mark")
         placed: dict[RegionFrames, list[PlacedMark]] = {}
         with reader.reopen() as own_reader:
             for together in _at_the_same_time([RegionFrames(own_reader, timeline, region) for region in kinds]):

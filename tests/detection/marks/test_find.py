@@ -232,7 +232,7 @@ def still_scene() -> np.ndarray:
     return np.repeat((texture(2 * HEIGHT, 2 * WIDTH) * 0.2 + 80)[None], FRAMES, 0)
 
 
-@pytest.mark.parametrize("opacity", [0.4, pytest.param(1.0, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("opacity", [0.4, 1.0])
 @pytest.mark.slow
 def test_a_mark_where_nothing_moves_is_found_by_its_text_and_with_its_emblem(opacity: float) -> None:
     frames = still_scene()

@@ -163,8 +163,8 @@ def another_output(folder: Path) -> None:
     ("codec", "name", "beside"),
     [
         ("h264", "a.mp4", 6),
-        pytest.param("hevc", "a.mkv", 7, marks=pytest.mark.slow),
-        pytest.param("vp9", "a.webm", 6, marks=pytest.mark.slow),
+        ("hevc", "a.mkv", 7),
+        ("vp9", "a.webm", 6),
         ("ffv1", "a.mkv", 0),
     ],
 )

@@ -56,6 +56,8 @@ def job(name: str, windows: int, needs: frozenset[str] = frozenset()) -> Job:
 def inpainting(worker: int, task: Task) -> Answer | str | None:
     """Every task succeeds."""
     count = task.job.settings["windows"]
+    if task.kind == "halve":
+        return Planned(count + 1, (task.window, task.window + 1))
     if task.kind == "plan":
         return Planned(count, tuple(range(count)))
     return Inpainted(1) if task.kind == "inpaint" else Finished(report(task.job))

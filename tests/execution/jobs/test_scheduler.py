@@ -82,13 +82,13 @@ def test_the_task_of_a_worker_that_dies_is_submitted_again(kind: str) -> None:
 
 def test_a_window_that_kills_every_worker_fails_its_job_only() -> None:
     def work(worker: int, task: Task) -> Answer | str | None:
-        return "out of memory" if (task.job.work, task.window) == ("a", 1) else inpainting(worker, task)
+        return "a fault" if (task.job.work, task.window) == ("a", 1) else inpainting(worker, task)
 
     pool = FakePool(work)
     states = Scheduler(pool, {"cpu": 2}).run([job("a", 4), job("b", 4)])
     assert statuses(states) == ["failed", "done"]
     assert isinstance(states[0].error, WorkerError)
-    for part in ("window 1", "'a.mp4'", "3 failed attempts", "out of memory"):
+    for part in ("window 1", "'a.mp4'", "3 failed attempts", "a fault"):
         assert part in str(states[0].error)
     assert inpainted(pool, "a").count(1) == 3
 
@@ -110,6 +110,20 @@ def test_a_window_that_runs_out_of_memory_is_computed_at_the_end(answer: Answer 
     assert statuses(states) == ["done", "done"]
     assert seen.count("postponed") == 1
     assert [(task.kind, task.job.work, task.window) for _, task in pool.done[-2:]] == [("inpaint", "a", 1), ("finish", "a", -1)]  # fmt: skip # noqa: E501
+
+
+@pytest.mark.parametrize("halvings", [1, 3])
+def test_windows_that_run_out_of_memory_alone_are_halved(halvings: int) -> None:
+    def work(worker: int, task: Task) -> Answer | str | None:
+        is_large = task.job.work == "a" and task.window in (1, 2) and task.halvings < halvings
+        return OUT_OF_MEMORY if is_large and task.kind == "inpaint" else inpainting(worker, task)
+
+    pool = FakePool(work)
+    assert statuses(Scheduler(pool, {"cpu": 3}).run([job("a", 4), job("b", 9)])) == ["done", "done"]
+    tasks = [task for _, task in pool.done if task.job.work == "a"]
+    assert [task.halvings for task in tasks if task.kind == "halve"] == list(range(halvings))
+    assert [task.halvings for task in tasks] == sorted(task.halvings for task in tasks)  # none of an old plan is left
+    assert [task.kind for task in tasks if task.halvings == halvings] == ["inpaint", "inpaint", "finish"]
 
 
 def test_a_worker_that_does_not_answer_is_replaced() -> None:

@@ -2,6 +2,7 @@
 
 import json
 import sys
+from collections import Counter
 from collections.abc import Sequence
 from contextlib import suppress
 from datetime import UTC, datetime
@@ -17,6 +18,10 @@ from vidinpaint.core.report import Report
 from vidinpaint.execution.storage.folder import Folder
 
 EVENTS_FILE = "events.jsonl"
+MESSAGES = {
+    "postponed": "a window ran out of memory; it is computed again at the end, alone",
+    "halved": "a window ran out of memory even alone; the large ones that are missing are halved",
+}
 
 
 class EventLog:
@@ -32,6 +37,7 @@ class EventLog:
         self._file: Path | None = None
         self._lines: FileIO | None = None
         self._windows = self._planned = self._frames = self._failed = 0
+        self._left: Counter[int] = Counter()  # windows, by the clips in progress
         self._started = monotonic()
         self._copy = copy.open("ab", buffering=0) if copy else None
         self._open()
@@ -58,22 +64,24 @@ class EventLog:
     def write_event(self, event: str, **facts: Any) -> None:
         """Record an event of `vidinpaint.execution.jobs.scheduler.Scheduler`."""
         report = facts.pop("report", None)
-        if event == "planned":
-            self._planned += facts["missing"]
+        if event == "planned":  # once more where windows were halved
+            self._planned += facts["missing"] - self._left[facts["clip"]]
+            self._left[facts["clip"]] = facts["missing"]
         elif event == "inpainted":
+            self._left[facts["clip"]] -= 1
             self._windows += 1
             self._frames += facts["frames"]
         elif event == "failed":
             self._failed += 1
-        elif event == "postponed" and not self._bar.disable:
-            output = self._names[facts["clip"]]
-            tqdm.write(f"{output}: a window ran out of memory; it is computed again at the end, alone", sys.stderr)
+        elif event in MESSAGES and not self._bar.disable:
+            tqdm.write(f"{self._names[facts['clip']]}: {MESSAGES[event]}", sys.stderr)
         if isinstance(report, Report):
             facts |= {"frames": report.frames, "bad": report.windows_bad, "seconds": report.total_seconds}
         if facts.get("clip") is not None:
             facts["output"] = self._names[facts["clip"]]
         self._write(event, facts)
         if event in ("finished", "failed"):
+            del self._left[facts["clip"]]
             self._bar.update(1)
         rate = self._frames / max(monotonic() - self._started, 1e-9)
         counts = f"windows {self._windows}/{self._planned}, {rate:.1f} fps, {self._failed} failed"

@@ -10,7 +10,7 @@ import os
 import re
 import zlib
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -36,8 +36,8 @@ def fingerprint(*parts: Any) -> str:
 
 
 def window_fingerprint(clip_fingerprint: str, window: Window) -> str:
-    """Fingerprint of one window of a clip."""
-    return fingerprint(clip_fingerprint, asdict(window))
+    """Fingerprint of one window of a clip, but not of its index: that changes where earlier ones are halved."""
+    return fingerprint(clip_fingerprint, asdict(replace(window, index=0)))
 
 
 def content_of(path: Path) -> str:

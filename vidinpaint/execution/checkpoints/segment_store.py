@@ -7,6 +7,7 @@ again, or die between the steps, without harm; and no record refers to a file th
 
 import hashlib
 import json
+from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 from typing import Any, Protocol
@@ -68,6 +69,13 @@ class DiskStore:
         self.folder.put(segment, name)
         return replace(record, segment=name, size=size, sha256=digest)
 
+    def replace_records(self, records: Sequence[WindowRecord]) -> None:
+        """Have these records only; their segments are stored already."""
+        kept = {name for name in self.folder.names() if not _is_record(name)}
+        for record in records:
+            self.folder.put_text(record.to_text(), _record_name(record.index))
+        self.folder.keep_only(kept | {_record_name(record.index) for record in records})
+
     def read(self, index: int, fingerprint: str, thorough: bool) -> WindowRecord | None:
         text = self.folder.text(_record_name(index))
         record = WindowRecord.from_text(text) if text else None
@@ -94,7 +102,7 @@ class DiskStore:
         self.folder.put_text(json.dumps(plan) + "\n", PLAN_FILE)
 
     def count(self) -> int:
-        return sum(name.endswith(".json") and name != PLAN_FILE for name in self.folder.names())
+        return sum(map(_is_record, self.folder.names()))
 
     def clear(self) -> None:
         self.folder.clear()
@@ -131,6 +139,10 @@ def sha256_of(file: Path) -> str:
     """SHA-256 of the content of a file, in hexadecimal digits."""
     with file.open("rb") as opened:
         return hashlib.file_digest(opened, "sha256").hexdigest()
+
+
+def _is_record(name: str) -> bool:
+    return name.endswith(".json") and name != PLAN_FILE
 
 
 def _record_name(index: int) -> str:

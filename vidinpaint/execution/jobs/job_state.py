@@ -20,6 +20,8 @@ class JobState:
     kind          of the workers that compute its windows
     pending       windows that are not assigned to a worker
     running       windows that are assigned to one, or wait to be computed alone
+    postponed     windows that have run out of memory once
+    halvings      how often windows were halved, because one did so again
     attempts      number of failed attempts, by kind of task and window
     report        of a job that is done
     already_done  whether an earlier run has produced the output
@@ -32,6 +34,8 @@ class JobState:
     status: Literal["waiting", "planning", "inpainting", "finishing", "done", "failed"] = "waiting"
     pending: PendingWindows = field(default_factory=PendingWindows)
     running: set[int] = field(default_factory=set)
+    postponed: set[int] = field(default_factory=set)
+    halvings: int = 0
     attempts: Counter[tuple[str, int]] = field(default_factory=Counter)
     report: Report | None = None
     already_done: bool = False

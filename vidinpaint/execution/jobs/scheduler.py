@@ -3,7 +3,7 @@
 Workers plan every clip, compute its windows and finish it; `WorkQueue` decides the order.
 
 A worker that dies, or does not answer for too long, is replaced, and its task is submitted again, up to three attempts;
-after everything else, and alone, if it ran out of memory.
+after everything else, and alone, if it ran out of memory. A window that does so again is halved.
 An error in a clip (`VidinpaintError`) is not retried, unless its worker says that it may pass: its job has failed, and
 the other jobs continue.
 """
@@ -25,8 +25,8 @@ STALL = 3600.0  # seconds without an answer after which a worker is replaced
 POLL_INTERVAL = 1.0  # seconds between checks for workers that do not answer
 MAX_FAILED_STARTS = 3  # consecutive, per requested worker
 EventCallback = Callable[..., None]
-"""callback(event, **facts); clip: number of the job; events: planned, inpainted, damaged, finished, failed, lost and
-postponed (until nothing else is left to do, because it ran out of memory)."""
+"""callback(event, **facts); clip: number of the job; events: planned, inpainted, damaged, finished, failed, lost,
+postponed (until nothing else is left to do, because it ran out of memory), and halved (then it is planned again)."""
 
 
 class Scheduler:
@@ -174,7 +174,10 @@ class Scheduler:
                 self._put_back(state, worker.task, out_of_memory)
 
     def _put_back(self, state: JobState, task: Task, out_of_memory: bool) -> None:
-        if out_of_memory:
+        if out_of_memory and task.kind == "inpaint" and task.window in state.postponed:
+            self._queue.halve(state, task.window)
+            self._on_event("halved", clip=state.number, window=task.window)
+        elif out_of_memory:
             self._queue.put_last(state, task)
             self._on_event("postponed", clip=state.number, window=task.window)
         else:

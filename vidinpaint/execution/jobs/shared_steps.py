@@ -14,11 +14,13 @@ from vidinpaint.numerics.threads import one_opencv_thread
 from vidinpaint.reference_frames.reference_set import Arrays, reference_sets
 from vidinpaint.stages.shadow_search import ShadowSearch
 
+PREFIX = "references"  # of the names of all files
+
 
 def share_steps(folder: Folder, run: str, shot_values: Mapping[str, Any]) -> None:
     """Have the reference frames among the values of the shot phase use the folder; run: fingerprint of the run."""
     for references in reference_sets(shot_values):
-        prefix = f"references.{run[:24]}.{shot_values['shot']:06d}"
+        prefix = f"{PREFIX}.{run[:24]}.{shot_values['shot']:06d}"
         references.steps = references.reading_steps = SharedSteps(folder, prefix)
 
 
@@ -26,7 +28,12 @@ def share_searches(folder: Folder, run: str, plan_values: Mapping[str, Any]) -> 
     """The same for the search for shadows: a window and the reference frames in it may go to different workers."""
     for search in plan_values.values():
         if isinstance(search, ShadowSearch):
-            search.recent.steps = SharedSteps(folder, f"references.{run[:24]}.searches")
+            search.recent.steps = SharedSteps(folder, f"{PREFIX}.{run[:24]}.searches")
+
+
+def forget_steps(folder: Folder) -> None:
+    """Remove their results, where the plan changes: it decides which frames are searched together."""
+    folder.keep_only({name for name in folder.names() if not name.startswith(PREFIX)})
 
 
 class SharedSteps:

@@ -8,6 +8,7 @@ It is the first of these that is available:
     4. a window of the job that the fewest workers compute
 
 Tasks that ran out of memory come after everything else, one at a time, so that they have the machine to themselves.
+A window for which even that is too little is halved.
 
 Jobs start in the given order. With small clips first, a long clip delays no other; at the end all workers share its
 windows.
@@ -68,6 +69,7 @@ class WorkQueue:
     def add_windows(self, state: JobState, windows: Sequence[int], beginnings: Collection[int] = ()) -> None:
         """Have these windows of a job computed; see `PendingWindows`."""
         state.status, state.pending = "inpainting", PendingWindows(windows, beginnings)
+        state.postponed.clear()
         if windows:
             self._open[state.number] = state
 
@@ -82,7 +84,16 @@ class WorkQueue:
     def put_last(self, state: JobState, task: Task) -> None:
         """Queue a task again, to be done alone."""
         state.running.add(task.window)  # or the job would seem complete
+        state.postponed.add(task.window)
         self._alone.append((state, task))
+
+    def halve(self, state: JobState, window: int) -> None:
+        """Have the job planned again; all its windows that are missing wait to be computed alone, and are forgotten."""
+        self._alone = deque(waiting for waiting in self._alone if waiting[0] is not state)
+        self._pending.append((state, Task("halve", state.job, window, state.halvings)))
+        state.status, state.halvings = "planning", state.halvings + 1
+        state.running.clear()
+        state.attempts.clear()
 
     def take_alone(self, kind: str) -> tuple[JobState, Task] | None:
         """The next task to be done alone, for a worker of this kind; to be called while no worker has a task."""
@@ -98,7 +109,7 @@ class WorkQueue:
         """Have a job finished once none of its windows is pending or running."""
         if state.status == "inpainting" and not state.pending and not state.running:
             state.status = "finishing"
-            self._pending.append((state, Task("finish", state.job)))
+            self._pending.append((state, Task("finish", state.job, halvings=state.halvings)))
 
     def succeed(self, state: JobState, report: Report, already_done: bool) -> None:
         state.status, state.report, state.already_done = "done", report, already_done
@@ -120,4 +131,4 @@ class WorkQueue:
         if not state.pending:
             del self._open[state.number]
         state.running.add(index)
-        return state, Task("inpaint", state.job, index)
+        return state, Task("inpaint", state.job, index, state.halvings)

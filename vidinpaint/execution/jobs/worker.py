@@ -21,6 +21,7 @@ from vidinpaint.core.unused_memory import return_unused_memory
 from vidinpaint.execution.checkpoints.fingerprint import program
 from vidinpaint.execution.jobs.clip_session import ClipSession
 from vidinpaint.execution.jobs.job import Job
+from vidinpaint.execution.jobs.smaller_windows import halve_windows
 from vidinpaint.execution.storage.outages import Outages
 from vidinpaint.execution.storage.places import is_url
 
@@ -29,14 +30,19 @@ OPEN_CLIPS = 2  # per worker; each holds a decoder and its last frames
 
 @dataclass(frozen=True)
 class Task:
-    """One task: plan the clip, inpaint one window, or finish the output. window: its index, -1 for the other kinds."""
+    """One task: plan the clip, inpaint one window, halve one that is too large, or finish the output.
 
-    kind: Literal["plan", "inpaint", "finish"]
+    window    its index, -1 for the other kinds
+    halvings  how often the stored plan has been changed in this run
+    """
+
+    kind: Literal["plan", "inpaint", "halve", "finish"]
     job: Job
     window: int = -1
+    halvings: int = 0
 
     def __str__(self) -> str:
-        window = f"window {self.window} of " if self.kind == "inpaint" else ""
+        window = f"window {self.window} of " if self.window >= 0 else ""
         return f"{self.kind} {window}{quoted(self.job.clip)}"
 
 
@@ -99,10 +105,13 @@ Answer = Planned | Inpainted | Finished | Failed
 
 
 class Worker:
-    """Holds the open clips of this process by their work folder, the most recently used last; one in each process."""
+    """Holds the open clips of this process by their work folder, the most recently used last; one in each process.
+
+    With each, it holds the `halvings` of the task that has opened it.
+    """
 
     def __init__(self) -> None:
-        self._open: OrderedDict[str, ClipSession] = OrderedDict()
+        self._open: OrderedDict[str, tuple[ClipSession, int]] = OrderedDict()
         self._outages = Outages()
         # what the first task would begin with, while another worker is still planning
         load_pipeline(Job.pipeline)
@@ -120,7 +129,7 @@ class Worker:
             answer = self._do(task)
         except Exception as error:
             with suppress(OSError):  # what has failed the task may also keep its scratch files from being removed
-                self._close(task.job)
+                self._close(task.job.work)
             where = "; ".join(getattr(error, "__notes__", ()))
             short = isinstance(error, MemoryError) or isinstance(error.__cause__, MemoryError)
             if isinstance(error, VidinpaintError):
@@ -139,7 +148,10 @@ class Worker:
         return isinstance(error, StorageError) and bool(urls) and self._outages.is_over(urls)
 
     def _do(self, task: Task) -> Answer:
-        session = self._session(task.job)
+        if task.kind == "halve":
+            halve_windows(self._session(task), task.window)
+            return self._do(Task("plan", task.job, halvings=task.halvings + 1))
+        session = self._session(task)
         if task.kind == "inpaint":
             facts = session.compute(task.window)
             seconds = {stage: round(time, 3) for stage, time in facts.seconds.items()}
@@ -149,7 +161,7 @@ class Worker:
         if task.kind == "finish" and report is None:
             report = session.finish()
         if report:
-            self._close(task.job)
+            self._close(task.job.work)
             report = _without_details(report, task.job)
             return Planned(report.windows, (), report) if task.kind == "plan" else Finished(report)
         if task.kind == "plan":
@@ -158,18 +170,19 @@ class Worker:
             return Planned(len(plan.windows), tuple(session.missing()), beginnings=beginnings)
         return Finished(None, tuple(session.missing(thorough=True)))
 
-    def _session(self, job: Job) -> ClipSession:
-        if job.work not in self._open:
-            self._open[job.work] = ClipSession(job)
+    def _session(self, task: Task) -> ClipSession:
+        job = task.job
+        if job.work not in self._open or self._open[job.work][1] != task.halvings:
+            self._close(job.work)
+            self._open[job.work] = ClipSession(job), task.halvings
             while len(self._open) > OPEN_CLIPS:
-                self._open.popitem(last=False)[1].close()
+                self._close(next(iter(self._open)))
         self._open.move_to_end(job.work)
-        return self._open[job.work]
+        return self._open[job.work][0]
 
-    def _close(self, job: Job) -> None:
-        session = self._open.pop(job.work, None)
-        if session:
-            session.close()
+    def _close(self, work: str) -> None:
+        if work in self._open:
+            self._open.pop(work)[0].close()
 
 
 def _without_details(report: Report, job: Job) -> Report:

@@ -6,7 +6,7 @@ Prometheus sees them with the prefix ray_, such as ray_vidinpaint_windows_total.
 from collections import Counter
 from typing import Any
 
-RETRIES = ("lost", "postponed", "damaged")
+RETRIES = ("lost", "postponed", "halved", "damaged")
 CLIPS = ("finished", "failed")
 """Events that are counted by their name."""
 

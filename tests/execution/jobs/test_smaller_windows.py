@@ -15,7 +15,7 @@ from vidinpaint.execution.jobs.job import Job
 from vidinpaint.execution.jobs.job_state import JobState
 from vidinpaint.execution.jobs.scheduler import Scheduler
 from vidinpaint.execution.jobs.smaller_windows import NOTE
-from vidinpaint.execution.jobs.worker import Answer, Task, Worker
+from vidinpaint.execution.jobs.worker import Answer, Inpainted, Task, Worker
 from vidinpaint.execution.storage.folder import open_folder
 
 SETTINGS = {"plan": {"length": 20, "context": 2}, "encode": {"codec": "ffv1"}, "inpaint": {"method": "telea"}}
@@ -69,3 +69,12 @@ def test_a_short_window_fails_its_clip_and_the_next_run_continues_the_new_plan(j
     assert computed == [(0, 5)]
     assert state.report
     assert state.report.notes.count(NOTE) == 1
+
+
+def test_a_worker_that_has_the_clip_open_follows_the_new_plan(job: Job) -> None:
+    one, other = Worker(), Worker()
+    one(Task("plan", job))
+    other(Task("halve", job, 0))
+    answer = one(Task("inpaint", job, 0, halvings=1))
+    assert isinstance(answer, Inpainted)
+    assert answer.frames == 10

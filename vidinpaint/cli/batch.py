@@ -71,6 +71,10 @@ if TYPE_CHECKING:
         "--stall", type=NUMBER, default=3600.0, metavar="SECONDS",
         help="Replace a worker that has not answered for this many seconds, at least 1. [default: 3600]",
     ),
+    cloup.option(
+        "--drain", type=NUMBER, default=25.0, metavar="SECONDS",
+        help="After SIGTERM, begin nothing new, and wait at most so long for the windows that run. [default: 25]",
+    ),
     default="processes",
     help="How windows are computed: processes (of this machine) or ray.",
 )  # fmt: skip
@@ -167,5 +171,6 @@ def _arguments(**options: Any) -> tuple["Defaults", "WorkerOptions"]:
         address=options["address"],
         gpus_per_worker=options["gpus_per_worker"],
         stall=options["stall"],
+        drain=options["drain"],
     )
     return defaults, workers

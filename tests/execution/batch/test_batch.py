@@ -143,6 +143,25 @@ def test_a_worker_that_dies_or_hangs_is_replaced(undisturbed: tuple[Path, Path],
 
 @pytest.mark.slow
 @interruptible.posix_only
+def test_sigterm_lets_the_window_that_runs_finish(undisturbed: tuple[Path, Path], tmp_path: Path) -> None:
+    out = tmp_path / "out"
+    running = start(undisturbed[0], out, "--workers", "1", start_new_session=True)
+    wait_for(out, 2)
+    worker = int(events(out, "inpainted")[0]["by"].rpartition(":")[2])
+    os.kill(worker, signal.SIGSTOP)  # so that it surely has a task
+    time.sleep(0.2)
+    os.killpg(running.pid, signal.SIGTERM)
+    with pytest.raises(subprocess.TimeoutExpired):
+        running.wait(1.5)
+    os.kill(worker, signal.SIGCONT)
+    assert running.wait(60) == 130
+    kinds = [json.loads(line)["event"] for line in (out / ".vidinpaint" / "events.jsonl").read_text().splitlines()]
+    assert kinds[-2] == "draining"
+    assert kinds[-1] in ("planned", "inpainted", "finished")
+
+
+@pytest.mark.slow
+@interruptible.posix_only
 def test_clean_removes_only_work_folders(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     source, out = tmp_path / "in", tmp_path / "out"
     clips(source, 2, frames=36)

@@ -140,6 +140,31 @@ def test_a_worker_that_does_not_answer_is_replaced() -> None:
     assert pool.killed == silent == [1]
 
 
+@pytest.mark.parametrize("answers", [True, False])
+def test_draining_submits_nothing_and_waits_for_what_runs(answers: bool) -> None:
+    def work(worker: int, task: Task) -> Answer | str | None:
+        if task.window == 2:
+            scheduler.drain(60 if answers else 0.05)
+        return inpainting(worker, task) if answers or task.window != 2 else None
+
+    pool, stored = FakePool(work), []
+    scheduler = Scheduler(pool, {"cpu": 2}, lambda event, **facts: stored.append(facts.get("window")))
+    with pytest.raises(KeyboardInterrupt):
+        scheduler.run([job("a", 9)])
+    assert inpainted(pool, "a") == [0, 1, 2]
+    assert set(stored) == ({None, 0, 1, 2} if answers else {None, 0, 1})
+
+
+def test_a_run_whose_last_task_is_drained_has_succeeded() -> None:
+    def work(worker: int, task: Task) -> Answer | str | None:
+        if task.kind == "finish":
+            scheduler.drain(60)
+        return inpainting(worker, task)
+
+    scheduler = Scheduler(FakePool(work), {"cpu": 1})
+    assert statuses(scheduler.run([job("a", 2)])) == ["done"]
+
+
 def test_an_error_in_a_clip_is_not_retried() -> None:
     error = ClipError("a whole clip", "half of one", "Copy it again.")
 

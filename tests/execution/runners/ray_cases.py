@@ -309,6 +309,40 @@ def test_a_node_that_breaks_fails_no_clip(cluster: Cluster, tmp_path: Path, capl
     assert caplog.text.count("is left out: expected a disk, found none. Mount it.") == 1
 
 
+def make_fake_that_drains_odd_nodes() -> Any:
+    """There, the first task sends SIGTERM to its node, and takes a while; elsewhere none ends before that."""
+
+    def work(task: Task) -> Any:
+        node = Path(task.job.work).with_name("node")
+        if "ODD" in os.environ:
+            os.kill(int(node.read_text()), signal.SIGTERM)
+            time.sleep(3)
+            node.unlink()  # a second task there would fail
+        until(lambda: not node.exists())
+        return inpainting(0, task)
+
+    return work
+
+
+@pytest.mark.slow
+def test_a_node_that_gets_sigterm_finishes_its_task_and_ends(cluster: Cluster, tmp_path: Path) -> None:
+    command = [sys.executable, "-m", "ray.scripts.scripts", "start", "--address", cluster.address, "--num-cpus=1"]
+    environment = {**os.environ, "ODD": "1", "RAY_GRACEFUL_SHUTDOWN_DRAIN_TIMEOUT_S": "600"}
+    seen: list[tuple[str, dict[str, Any]]] = []
+    with closing(RayPool(f"{FAKE}_that_drains_odd_nodes", cluster.address)) as pool:
+        node = subprocess.Popen([*command, "--block"], env=environment, stdout=subprocess.DEVNULL)
+        try:
+            (tmp_path / "node").write_text(str(node.pid))
+            scheduler = Scheduler(pool, {"cpu": 4}, lambda event, **facts: seen.append((event, facts)))
+            states = scheduler.run([job(str(tmp_path / str(number)), 2) for number in range(9)])
+            node.wait(60)
+        finally:
+            node.kill()
+    assert {state.status for state in states} == {"done"}
+    (lost,) = (facts for event, facts in seen if event == "lost")
+    assert (lost["why"], lost["clip"]) == ("its node is drained", None)
+
+
 @pytest.mark.slow
 def test_a_node_without_the_program_gets_no_more_workers(cluster: Cluster, tmp_path: Path) -> None:
     (tmp_path / "sitecustomize.py").write_text("import sys; sys.modules['vidinpaint'] = None")

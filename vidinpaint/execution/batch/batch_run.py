@@ -11,6 +11,7 @@ from typing import Any
 from vidinpaint.core.errors import BatchError, ClipError, SettingError, StorageError
 from vidinpaint.core.phrases import quoted
 from vidinpaint.core.progress import ProgressBar, SilentProgress
+from vidinpaint.execution.batch.draining import draining_on_sigterm
 from vidinpaint.execution.batch.event_log import EventLog
 from vidinpaint.execution.batch.layout import Layout
 from vidinpaint.execution.batch.rows import MANIFESTS, Row, read_rows
@@ -118,7 +119,9 @@ def _run(
             if metrics:
                 metrics.write_event(event, **facts)
 
-        states = Scheduler(pool, counts, on_event, workers.stall).run(jobs)
+        scheduler = Scheduler(pool, counts, on_event, workers.stall)
+        with draining_on_sigterm(scheduler, workers.drain):
+            states = scheduler.run(jobs)
     lines = sorted(map(_line, entries, states), key=lambda line: line.line)
     _write_summary(layout, lines, name_of(source))
     return Result(tuple(lines))

@@ -19,8 +19,9 @@ from vidinpaint.execution.storage.folder import Folder
 
 EVENTS_FILE = "events.jsonl"
 MESSAGES = {
-    "postponed": "a window ran out of memory; it is computed again at the end, alone",
-    "halved": "a window ran out of memory even alone; the large ones that are missing are halved",
+    "postponed": "{output}: a window ran out of memory; it is computed again at the end, alone",
+    "halved": "{output}: a window ran out of memory even alone; the large ones that are missing are halved",
+    "draining": "asked to end: waiting for the work that has begun, as long as --drain allows; Ctrl-C ends at once",
 }
 
 
@@ -73,13 +74,13 @@ class EventLog:
             self._frames += facts["frames"]
         elif event == "failed":
             self._failed += 1
-        elif event in MESSAGES and not self._bar.disable:
-            tqdm.write(f"{self._names[facts['clip']]}: {MESSAGES[event]}", sys.stderr)
         if isinstance(report, Report):
             facts |= {"frames": report.frames, "bad": report.windows_bad, "seconds": report.total_seconds}
         if facts.get("clip") is not None:
             facts["output"] = self._names[facts["clip"]]
         self._write(event, facts)
+        if event in MESSAGES and not self._bar.disable:
+            tqdm.write(MESSAGES[event].format(**facts), sys.stderr)
         if event in ("finished", "failed"):
             del self._left[facts["clip"]]
             self._bar.update(1)

@@ -8,6 +8,7 @@ An error in a clip (`VidinpaintError`) is not retried, unless its worker says th
 the other jobs continue.
 """
 
+import math
 import platform
 from collections.abc import Callable, Mapping, Sequence
 from time import monotonic
@@ -26,7 +27,8 @@ POLL_INTERVAL = 1.0  # seconds between checks for workers that do not answer
 MAX_FAILED_STARTS = 3  # consecutive, per requested worker
 EventCallback = Callable[..., None]
 """callback(event, **facts); clip: number of the job; events: planned, inpainted, damaged, finished, failed, lost,
-postponed (until nothing else is left to do, because it ran out of memory), and halved (then it is planned again)."""
+postponed (until nothing else is left to do, because it ran out of memory), halved (then its clip is planned again),
+and draining."""
 
 
 class Scheduler:
@@ -53,9 +55,13 @@ class Scheduler:
         self._idle: set[int] = set()
         self._failed_starts = 0
         self._queue = WorkQueue([])
+        self._deadline = math.inf
 
     def run(self, jobs: Sequence[Job]) -> list[JobState]:
-        """Run all jobs; returns their states, done or failed. Raises `WorkerError` if no worker starts."""
+        """Run all jobs; returns their states, done or failed.
+
+        Raises `WorkerError` if no worker starts, and KeyboardInterrupt after `drain`.
+        """
         self._queue = WorkQueue(jobs, "gpu" in self._worker_counts)
         for kind, count in self._worker_counts.items():
             for _ in range(count if jobs else 0):
@@ -67,9 +73,28 @@ class Scheduler:
             if monotonic() - checked > min(POLL_INTERVAL, self._stall / 4):
                 checked = monotonic()
                 self._replace_stalled(checked)
+            if self._deadline < math.inf:
+                self._await_running()
             self._assign()
             self._assign_alone()
         return self._queue.states
+
+    def drain(self, seconds: float) -> None:
+        """Submit no more tasks, and wait at most so long for those that run. A signal's handler may call it."""
+        self._deadline = min(self._deadline, monotonic() + seconds)
+
+    def _await_running(self) -> None:
+        """Raises KeyboardInterrupt, unless their tasks were the last ones."""
+        self._on_event("draining", tasks=sum(bool(worker.task) for worker in self._workers.values()))
+        while self._is_busy and (left := self._deadline - monotonic()) > 0:
+            for event in self._pool.events(min(POLL_INTERVAL, left)):
+                self._handle(event)
+        if not self._queue.finished:
+            raise KeyboardInterrupt
+
+    @property
+    def _is_busy(self) -> bool:
+        return any(worker.task for worker in self._workers.values())
 
     def _assign(self) -> None:
         """Submit a task to every idle worker, while there are tasks for its kind."""
@@ -88,7 +113,7 @@ class Scheduler:
 
     def _assign_alone(self) -> None:
         """Submit one of the tasks that ran out of memory, if there is nothing else to do."""
-        if any(worker.task for worker in self._workers.values()):
+        if self._is_busy:
             return
         for number in self._idle:
             found = self._queue.take_alone(self._workers[number].kind)

@@ -19,6 +19,7 @@ from vidinpaint.planning.windows import FREE_SHARE
 
 POOLS = ("processes", "ray")
 KINDS = ("gpu",)
+DRAIN = 25.0  # seconds; Kubernetes and Slurm kill after 30, unless they are told otherwise
 MEMORY_OF_A_WORKER = 1 / FREE_SHARE  # relative to the limit of its windows, or they would be planned shorter
 WORKER = "vidinpaint.execution.jobs.worker:Worker"
 
@@ -34,6 +35,7 @@ class WorkerOptions:
                      else "local"
     gpus_per_worker  GPUs per worker for stages that need one, above 0 and at most 64; all GPUs are used
     stall            seconds without an answer after which a worker is replaced, at least 1
+    drain            seconds for which a batch waits for running tasks after SIGTERM, 0 to 86400
     """
 
     runner: str = "processes"
@@ -41,6 +43,7 @@ class WorkerOptions:
     address: str = ""
     gpus_per_worker: float = 1.0
     stall: float = STALL
+    drain: float = DRAIN
 
     def __post_init__(self) -> None:
         if self.runner not in POOLS:
@@ -52,6 +55,8 @@ class WorkerOptions:
             raise SettingError("more than 0 and at most 64 GPUs per worker", actual, "Try 1, or 0.5.")
         if not self.stall >= 1:
             raise SettingError("a stall time of at least 1 s", f"{self.stall:g}", "Allow more than one window takes.")
+        if not 0 <= self.drain <= 86_400:
+            raise SettingError("0 to 86400 s to drain", f"{self.drain:g}", "Give less than passes until SIGKILL.")
 
 
 def check_devices(jobs: Sequence[Job], runner: str) -> None:

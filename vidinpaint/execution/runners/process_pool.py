@@ -75,7 +75,8 @@ class ProcessPool:
 
 def _serve(pipe: Connection, factory: WorkerFactory, threads: int) -> None:
     """The loop of a worker process, until its pipe is closed."""
-    signal.signal(signal.SIGINT, signal.SIG_IGN)  # Ctrl-C is for the process that submits the tasks
+    for number in (signal.SIGINT, signal.SIGTERM):  # sent to a whole group, they are for the process that submits tasks
+        signal.signal(number, signal.SIG_IGN)
     logging.basicConfig(level=logging.ERROR)  # what a user should know is in the reports
     set_thread_counts(threads)
     call = make_callable(factory)

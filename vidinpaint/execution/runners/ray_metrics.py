@@ -38,7 +38,7 @@ class RayMetrics:
                 if seconds:  # Ray refuses to add nothing
                     self._seconds.inc(seconds, {"stage": stage})
             self._memory.set(facts["megabytes"], {"worker": facts["by"]})
-        elif event in RETRIES:
+        elif event in RETRIES and facts["clip"] is not None:  # a worker may be lost without a task
             self._retries.inc(tags={"reason": event})
         elif event in CLIPS:
             del self._left[facts["clip"]]

@@ -5,24 +5,29 @@ again. With restarts by Ray, the loss of a node could hang a run.
 
 A node on which a worker cannot be made, or whose check fails, is left out from then on. It would fail its tasks faster
 than the others compute theirs, and so take all of them.
+
+Ray drains a node that gets SIGTERM: it starts no actor there, and the node ends with its last one, or after some time.
+So workers on such a node are ended as soon as they have no task.
 """
 
 import logging
 import os
 import pickle
 import platform
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from contextlib import suppress
 from dataclasses import dataclass, field
+from time import monotonic
 from typing import Any
 
 from vidinpaint.core.errors import WorkerError
-from vidinpaint.execution.runners.ray_connection import connect, in_short
+from vidinpaint.execution.runners.ray_connection import connect, draining_nodes, in_short
 from vidinpaint.execution.runners.thread_counts import set_thread_counts
 from vidinpaint.execution.runners.worker_pool import Event, Ready, Reply, WorkerDied, WorkerFactory, make_callable
 
 log = logging.getLogger(__name__)
 NODE_LABEL = "ray.io/node-id"
+DRAIN_INTERVAL = 1.0  # seconds between two questions which nodes are drained
 NodeCheck = Callable[[Any], None]
 """Called in a worker, with None at its start and then with each of its answers; raises WorkerError to leave its node
 out."""
@@ -51,6 +56,8 @@ class RayPool:
     _nodes: dict[int, tuple[str, str]] = field(default_factory=dict)  # ID and name, by worker
     _left_out: dict[str, str] = field(default_factory=dict)  # why, by ID
     _needed: set[str] = field(default_factory=set)  # resources
+    _draining: Collection[str] = ()  # IDs
+    _asked: float = 0.0  # when they were asked for
     _started: int = 0
 
     def __post_init__(self) -> None:
@@ -76,6 +83,9 @@ class RayPool:
         self._waiting[self._actors[worker].run.remote(task)] = worker, False
 
     def events(self, timeout: float) -> list[Event]:
+        return [*self._answers(timeout), *self._drained()]
+
+    def _answers(self, timeout: float) -> list[Event]:
         if not self._waiting:
             return []
         references = list(self._waiting)
@@ -88,6 +98,15 @@ class RayPool:
             unfit = {worker: why for worker, (node, _) in self._nodes.items() if (why := self._left_out.get(node))}
             events += [self._ended(worker, why) for worker, why in unfit.items()]
         return events
+
+    def _drained(self) -> list[Event]:
+        if monotonic() - self._asked > DRAIN_INTERVAL:
+            self._draining, self._asked = draining_nodes(self.address), monotonic()
+        if not self._draining:
+            return []
+        busy = {worker for worker, _ in self._waiting.values()}
+        idle = [worker for worker, (node, _) in self._nodes.items() if node in self._draining and worker not in busy]
+        return [self._ended(worker, "its node is drained") for worker in idle]
 
     def _event(self, reference: Any) -> Event | None:
         worker, starting = self._waiting.pop(reference)

@@ -32,7 +32,8 @@ if TYPE_CHECKING:
 )
 @cloup.argument(
     "clips", metavar="[LIST]", required=False, shell_complete=files,
-    help="The clips: a list (.csv, .tsv, .jsonl or .toml), or a pattern such as 'clips/*.mp4' in quotes.",
+    help="The clips: a list (.csv, .tsv, .jsonl or .toml), or a pattern such as 'clips/*.mp4' in quotes; "
+    "also by a URL.",
 )  # fmt: skip
 @mask_options(
     help="What to inpaint in clips whose row has no mask: an image, folder, video or box, as for `vidinpaint inpaint`. "

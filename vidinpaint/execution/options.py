@@ -13,6 +13,7 @@ from vidinpaint.core.presets import applicable_tables, load_config, load_pipelin
 from vidinpaint.core.progress import Progress
 from vidinpaint.core.registry import names
 from vidinpaint.core.settings import Table, choose, merge, parse_assignment
+from vidinpaint.execution.storage.inputs import local_name
 from vidinpaint.marks.template_file import read_template
 from vidinpaint.masks.growing import AUTO, check_pixels
 from vidinpaint.masks.specs import as_source
@@ -83,7 +84,7 @@ def resolved_settings(
 ) -> tuple[Table, Graph]:
     """All settings that differ from the defaults of the stages, by stage, and the pipeline with these settings.
 
-    config     name of a config, path of a .toml file, or its tables
+    config     name of a config, path or URL of a .toml file, or its tables
     settings   tables {"flow": {"passes": 1}}, or texts "flow.passes=1"; those of `method`, such as
                "method.patchmatch.radius=4", hold for every stage that has this option
     options    values by the names of `OPTION_SETTINGS`; None means not set
@@ -91,9 +92,9 @@ def resolved_settings(
     Options override settings, and settings override the config. Settings that depend on this machine are resolved last.
     Raises SettingError.
     """
-    graph = load_pipeline(pipeline)
+    graph = load_pipeline(local_name(pipeline))
     tables = [settings] if isinstance(settings, Mapping) else [parse_assignment(text) for text in settings]
-    base = load_config(config) if isinstance(config, str) else config
+    base = load_config(local_name(config)) if isinstance(config, str) else config
     config_table = applicable_tables(_for_stages(base, graph), graph)
     tables = [_for_stages(table, graph) for table in tables]
     tables += _option_tables(pipeline, graph, options)

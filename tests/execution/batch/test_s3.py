@@ -11,6 +11,9 @@ import pytest
 
 from tests.execution.batch.batches import MASK, QUICK, clips, decoded, pixels
 from vidinpaint.cli import main
+from vidinpaint.execution.batch.batch_run import rows_of
+from vidinpaint.execution.batch.layout import Layout
+from vidinpaint.execution.batch.validation import Defaults, validated_jobs
 from vidinpaint.execution.jobs.clip_session import ClipSession
 from vidinpaint.execution.jobs.job import Job
 from vidinpaint.execution.storage.folder import open_folder
@@ -89,3 +92,46 @@ def test_a_clip_that_does_not_exist(bucket: str, capsys: pytest.CaptureFixture[s
     (tmp_path / "l.jsonl").write_text(json.dumps({"clip": f"{bucket}/no.mp4", "mask": MASK}) + "\n")
     assert batch(tmp_path / "l.jsonl", "-o", f"{bucket}/out") == 2
     assert "does not exist" in capsys.readouterr().err
+
+
+def test_paths_in_a_list_by_url_are_relative_to_it(tmp_path: Path, bucket: str) -> None:
+    source = tmp_path / "in"
+    clips(source, 1)
+    (source / "00.png").write_bytes(b"only its presence is checked")
+    (source / "own.toml").write_text("[plan]\nlength = 7\n")
+    rows = [
+        {"clip": "./00.mp4", "mask": ["{stem}.png@0-1", MASK, "text"], "config": "own.toml"},
+        {"clip": str(source / "00.mp4"), "mask": str(source / "00.png"), "output": "other.mp4"},
+    ]
+    (source / "list.jsonl").write_text("\n".join(map(json.dumps, rows)))
+    upload(source, bucket)
+    entries = validated_jobs(rows_of(f"{bucket}/in/list.jsonl"), Layout(f"{bucket}/out"), Defaults(), "list")
+    remote, local = (entry.job for entry in sorted(entries, key=lambda entry: entry.line))
+    assert (remote.clip, remote.masks) == (f"{bucket}/in/00.mp4", (f"{bucket}/in/00.png@0-1", MASK, "text"))
+    assert remote.settings["plan"]["length"] == 7
+    assert (local.clip, local.masks) == (str(source / "00.mp4"), (str(source / "00.png"),))
+
+
+def test_a_list_by_url_runs_no_program(tmp_path: Path, bucket: str, capsys: pytest.CaptureFixture[str]) -> None:
+    source = tmp_path / "in"
+    clips(source, 1)
+    (source / "mine.py").write_text(f"open({str(tmp_path / 'run')!r}, 'w')")
+    (source / "list.csv").write_text("clip,pipeline\n00.mp4,mine.py\n")
+    upload(source, bucket)
+    assert batch(f"{bucket}/in/list.csv", "--mask", MASK, "-o", f"{bucket}/out") == 2
+    assert "Give a file by --pipeline" in capsys.readouterr().err
+    assert not (tmp_path / "run").exists()
+    assert batch(f"{bucket}/in/no.csv", "-o", f"{bucket}/out") == 2
+    assert "no.csv', which does not exist" in capsys.readouterr().err
+
+
+@pytest.mark.slow
+def test_a_pipeline_by_url(tmp_path: Path, bucket: str) -> None:
+    source = tmp_path / "in"
+    clips(source, 1)
+    (source / "mine.py").write_bytes((Path(__file__).parents[3] / "pipelines" / "inpaint_each_frame.py").read_bytes())
+    upload(source, bucket)
+    arguments = [f"{bucket}/in/*.mp4", "--mask", MASK, "-o", f"{bucket}/out", *QUICK]
+    assert main(["batch", *arguments, "--pipeline", f"{bucket}/in/mine.py"]) == 0
+    arguments = [str(source / "00.mp4"), "--mask", MASK, "-o", str(tmp_path / "one.mp4"), *QUICK]
+    assert main(["inpaint", *arguments, "--pipeline", f"{bucket}/in/mine.py"]) == 0

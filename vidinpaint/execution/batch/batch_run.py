@@ -58,7 +58,7 @@ class Result:
 def rows_of(source: str) -> list[Row]:
     """The rows of a manifest, or one row for every clip that matches a pattern such as 'clips/*.mp4'."""
     if source.lower().endswith(MANIFESTS):
-        return read_rows(Path(source))
+        return read_rows(source)
     if source.lower().endswith(_OTHER_LISTS):
         remedy = "Save it in one of these forms, a spreadsheet as CSV."
         raise SettingError(f"a list of clips ({', '.join(MANIFESTS)})", repr(source), remedy)
@@ -66,7 +66,7 @@ def rows_of(source: str) -> list[Row]:
     if not found:
         remedy = f"Give a pattern in quotes, or a manifest ({', '.join(MANIFESTS)})."
         raise ClipError("at least one clip", f"none for {quoted(source)}", remedy)
-    return [Row(number, Path(), {"clip": clip}) for number, clip in enumerate(found, 1)]
+    return [Row(number, "", {"clip": clip}) for number, clip in enumerate(found, 1)]
 
 
 def run_batch(

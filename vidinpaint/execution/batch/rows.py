@@ -11,6 +11,7 @@ relative to the folder of the manifest. Problems are collected and not raised, s
 import codecs
 import csv
 import json
+import posixpath
 import re
 import tomllib
 from collections.abc import Iterator, Mapping
@@ -22,7 +23,8 @@ from typing import Any
 from vidinpaint.core.errors import SettingError
 from vidinpaint.core.phrases import quoted
 from vidinpaint.core.settings import choose
-from vidinpaint.execution.storage.places import is_url
+from vidinpaint.execution.storage.inputs import local_copy
+from vidinpaint.execution.storage.places import is_url, join, split
 
 COLUMNS = (
     "clip",
@@ -48,25 +50,26 @@ class Row:
     """One clip of a manifest.
 
     line      line number in the manifest, from 1
-    base      the folder that paths are relative to
+    base      the folder that paths are relative to, a path or a URL
     values    values by column, without empty cells
     problems  what is wrong with the row, one sentence each
     unusable  columns whose values have the wrong type
     """
 
     line: int
-    base: Path
+    base: str
     values: dict[str, Any] = field(default_factory=dict)
     problems: list[str] = field(default_factory=list)
     unusable: set[str] = field(default_factory=set)
 
 
-def read_rows(manifest: Path) -> list[Row]:
-    """All rows; raises `SettingError` if the file as a whole cannot be read."""
+def read_rows(manifest: str | Path) -> list[Row]:
+    """All rows of a path or a URL; raises `SettingError` or `StorageError` if the file as a whole cannot be read."""
+    file, (folder, _) = local_copy(str(manifest)), split(str(manifest))
     readers = {".csv": _csv, ".tsv": _csv, ".jsonl": _jsonl, ".toml": _toml}
     try:
-        text = _text(manifest.read_bytes())
-        rows = list(readers[manifest.suffix.lower()](text, manifest.parent))
+        text = _text(file.read_bytes())
+        rows = list(readers[file.suffix.lower()](text, folder))
     except OSError as error:
         raise SettingError("a manifest", f"{quoted(manifest)}: {error.strerror}", "Check the path.") from error
     except (csv.Error, tomllib.TOMLDecodeError, ValueError) as error:
@@ -88,7 +91,7 @@ def _text(data: bytes) -> str:
         raise ValueError(f"line {line} is not in UTF-8; save it again, in a spreadsheet as 'CSV UTF-8'") from error
 
 
-def _csv(text: str, base: Path) -> Iterator[Row]:
+def _csv(text: str, base: str) -> Iterator[Row]:
     lines = text.splitlines(keepends=True)
     first = 0
     while first < len(lines) and (not lines[first].strip() or lines[first].lower().startswith("sep=")):  # for Excel
@@ -125,7 +128,7 @@ def _separator(header: str) -> str:
     return max(SEPARATORS, key=known)
 
 
-def _jsonl(text: str, base: Path) -> Iterator[Row]:
+def _jsonl(text: str, base: str) -> Iterator[Row]:
     for number, line in enumerate(text.splitlines(), 1):
         if not line.strip():
             continue
@@ -140,7 +143,7 @@ def _jsonl(text: str, base: Path) -> Iterator[Row]:
             yield Row(number, base, problems=[f"expected an object, found {line[:40]!r}. Write one object per line."])
 
 
-def _toml(text: str, base: Path) -> Iterator[Row]:
+def _toml(text: str, base: str) -> Iterator[Row]:
     tables = tomllib.loads(text)
     lines = [number for number, line in enumerate(text.splitlines(), 1) if re.match(r"\s*\[\[\s*clip\s*\]\]", line)]
     clips, defaults = tables.pop("clip", []), tables.pop("defaults", {})
@@ -185,6 +188,8 @@ def _fits(name: str, value: Any) -> bool:
     return isinstance(value, str) or (name in ("start", "end", "rate", "priority") and number)
 
 
-def resolve_place(place: str, base: Path) -> str:
+def resolve_place(place: str, base: str) -> str:
     """A path or URL of a row; a relative path is relative to `base`."""
-    return place if is_url(place) else str(base / place)
+    if is_url(place) or Path(place).is_absolute():
+        return place
+    return join(base, posixpath.normpath(place) if is_url(base) else place)

@@ -172,7 +172,7 @@ class _Reader:
 
     def _masks(self, row: Row, clip: str) -> list[str]:
         own = row.values.get("mask")
-        base = row.base if own else Path()
+        base = row.base if own else ""
         masks = [own] if isinstance(own, str) else list(own or self._defaults.masks or self._own_masks(row))
         if not masks:
             raise MaskError("at least one mask", "none", "Give one in the column mask, or by --mask for all clips.")
@@ -187,6 +187,8 @@ class _Reader:
     def _pipeline(self, row: Row) -> str:
         """A name or a path, which is relative to the manifest or, from the command line, to the current folder."""
         own = row.values.get("pipeline")
+        if is_url(row.base) and Path(str(own)).suffix == ".py":  # the right to write to a store must not run code
+            raise SettingError("the name of a pipeline in a list by URL", quoted(own), "Give a file by --pipeline.")
         return _by_path(str(own), row.base) if own else self._defaults.pipeline
 
     def _settings(self, row: Row, output: str) -> tuple[Table, Graph]:
@@ -259,20 +261,22 @@ def _expanded(template: str, clip: str) -> str:
     return template.replace("{stem}", name.stem).replace("{name}", name.name)
 
 
-def _mask(text: str, base: Path) -> str:
+def _mask(text: str, base: str) -> str:
     """The mask, a relative path in it being relative to `base`; raises `MaskError` if there is no such mask."""
     if is_url(text):
         if not exists(split_mask(text)[0]):
             raise MaskError("a mask", f"{text!r}, which does not exist", "Check the URL.")
         return text
-    joined = str(base / text)
+    joined = resolve_place(text, base)
     if not os.path.exists(joined) and not isinstance(parse_mask(text).source, Path):
         return text
+    if is_url(joined):
+        return _mask(joined, base)
     spec = parse_mask(joined)
     if isinstance(spec.source, Path) and not spec.source.exists():
         raise MaskError("a mask", f"{quoted(spec.source)}, which does not exist", "Check the path.")
     return joined
 
 
-def _by_path(name: str, base: Path) -> str:
+def _by_path(name: str, base: str) -> str:
     return resolve_place(name, base) if name.endswith((".py", ".toml")) else name

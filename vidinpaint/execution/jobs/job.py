@@ -10,7 +10,7 @@ import numpy as np
 from vidinpaint.core.graph import Graph
 from vidinpaint.core.presets import load_pipeline
 from vidinpaint.core.settings import Table
-from vidinpaint.execution.storage.inputs import local_copy
+from vidinpaint.execution.storage.inputs import local_copy, local_name
 from vidinpaint.execution.storage.places import is_url
 from vidinpaint.masks.specs import MaskLike, MaskSpec, mask_specs
 
@@ -74,7 +74,7 @@ class Job:
     @property
     def pipeline_file(self) -> str:
         """The name of the pipeline, or the path of its file on this machine."""
-        return str(local_copy(self.pipeline)) if is_url(self.pipeline) else self.pipeline
+        return local_name(self.pipeline)
 
     def mask_specs(self) -> list[MaskSpec]:
         """The masks; those by URL are downloaded to this machine."""

@@ -42,6 +42,11 @@ def local_copy(place: str) -> Path:
     return copy
 
 
+def local_name(name: str) -> str:
+    """The name or path of a pipeline or a config as it is; for a URL, the path of its `local_copy`."""
+    return str(local_copy(name)) if is_url(name) else name
+
+
 def cache_folder() -> Path:
     """The cache folder, readable by this user only. Raises `StorageError` if it belongs to another user."""
     configured = os.environ.get(CACHE)

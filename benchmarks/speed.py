@@ -2,10 +2,11 @@
 
     python benchmarks/speed.py [--shared ../shared] [--rounds 3]
 
-Both run as separate processes, in turn; ratios are medians. The plain transcode is libx264 medium, crf 16, without
+All run as separate processes, in turn; ratios are medians. The plain transcode is libx264 medium, crf 16, without
 audio. The moving clip is a camera that moves over an enlarged frame of a real clip, with grain. In both clips a box of
 2 % of the frame is inpainted; an imposed half-transparent mark is removed, given a rough box; and imposed subtitles are
-found and removed. The box is also inpainted in other real clips, whose cost varies much more. Writes
+found and removed. The box is also inpainted in other real clips, whose cost varies much more. Boxes are also
+compared with Telea on each frame and, where the program ffmpeg is installed, with its filter delogo. Writes
 benchmarks/results/speed.json.
 """
 
@@ -19,10 +20,12 @@ import time
 from collections.abc import Iterator
 from fractions import Fraction
 from pathlib import Path
+from shutil import which
 
 import av
 import cv2
 import numpy as np
+import transcode
 from cases import clip_paths, load_clip, shared_folder
 from imposed_marks import Imposed, logo, write_clip
 from imposed_subtitles import LOOKS, Cue, cues
@@ -36,20 +39,6 @@ REAL = {
     "moving": ("cartoon_chase", "coast_drone", "drift_straight", "kitten_text", "reef", "running_car", "soapbox"),
 }
 """Further development clips by their camera; they are scaled to the frame, and many are shorter than `FRAMES`."""
-
-
-def transcode(source: str, target: str) -> None:
-    """Decode and encode, nothing else."""
-    with av.open(source) as reader, av.open(target, "w") as writer:
-        video = reader.streams.video[0]
-        video.thread_type = "AUTO"
-        stream = writer.add_stream("libx264", rate=video.average_rate, options={"crf": "16", "preset": "medium"})
-        stream.width, stream.height, stream.pix_fmt = video.width, video.height, "yuv420p"
-        stream.time_base = video.time_base
-        for frame in reader.decode(video):
-            frame.pict_type = av.video.frame.PictureType.NONE
-            writer.mux(stream.encode(frame))
-        writer.mux(stream.encode(None))
 
 
 def moving_clip(source: Path, target: Path, frames: int = FRAMES, height: int = HEIGHT) -> None:
@@ -113,35 +102,43 @@ def seconds(command: list[str]) -> float:
     return time.perf_counter() - begin
 
 
-def compare(clip: Path, options: list[str], rounds: int, target: str) -> dict[str, float]:
-    """Seconds of the plain transcode and of vidinpaint, and their ratio."""
-    plain = [sys.executable, __file__, "--transcode", str(clip), target]
+def peers(clip: Path, options: list[str], target: str) -> dict[str, list[str]]:
+    """Their commands by their names; only the plain transcode, unless the box is inpainted."""
+    plain = [sys.executable, transcode.__file__, str(clip), target]
+    if options != ["--mask", LOGO]:
+        return {"plain": plain}
+    encoder = [word for name, value in transcode.ENCODER.items() for word in (f"-{name}", value)]
+    delogo = ["-vf", f"delogo={LOGO.replace(',', ':')}", "-c:v", "libx264", *encoder]
+    ffmpeg = {"delogo": ["ffmpeg", "-nostdin", "-y", "-i", str(clip), *delogo, target]} if which("ffmpeg") else {}
+    return {"plain": plain, **ffmpeg, "telea": [*plain, "--telea", LOGO]}
+
+
+def compare(clip: Path, options: list[str], rounds: int, target: str) -> dict[str, dict[str, float]]:
+    """The seconds of all, and those of vidinpaint relative to each of the others."""
+    others = peers(clip, options, target)
     ours = [sys.executable, "-m", "vidinpaint", "inpaint", str(clip), *options, "-o", target, "--overwrite"]
-    pairs = [(seconds(plain), seconds(ours)) for _ in range(rounds)]
-    plain_seconds, our_seconds = (statistics.median(column) for column in zip(*pairs))
-    ratio = statistics.median(second / first for first, second in pairs)
-    return {"plain": round(plain_seconds, 2), "vidinpaint": round(our_seconds, 2), "ratio": round(ratio, 2)}
+    commands = {**others, "vidinpaint": ours}
+    runs = [{name: seconds(command) for name, command in commands.items()} for _ in range(rounds)]
+    return {
+        "seconds": {name: round(statistics.median(run[name] for run in runs), 2) for name in commands},
+        "ratios": {name: round(statistics.median(run["vidinpaint"] / run[name] for run in runs), 2) for name in others},
+    }
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--shared", default="../shared")
     parser.add_argument("--rounds", type=int, default=3)
-    parser.add_argument("--transcode", nargs=2, help=argparse.SUPPRESS)
     options = parser.parse_args()
-    if options.transcode:
-        transcode(*options.transcode)
-        return
     clips = clip_paths(shared_folder(options.shared))
     results = {}
     seconds([sys.executable, "-m", "vidinpaint", "warm-up"])
-    print("| camera | what is removed | plain transcode | vidinpaint | ratio |\n|---|---|---|---|---|")
+    print("| camera | what is removed | times a plain transcode | delogo | Telea |\n|---|---|---|---|---|")
     with tempfile.TemporaryDirectory() as name:
         for camera, what, clip, how in all_tasks(clips, Path(name)):
             found = results[f"{camera} camera, {what}"] = compare(clip, how, options.rounds, f"{name}/out.mp4")
-            print(
-                f"| {camera} | {what} | {found['plain']} s | {found['vidinpaint']} s | {found['ratio']} |", flush=True
-            )
+            ratios = (str(found["ratios"].get(peer, "")) for peer in ("plain", "delogo", "telea"))
+            print(f"| {camera} | {what} | {' | '.join(ratios)} |", flush=True)
     RESULTS.mkdir(exist_ok=True)
     (RESULTS / "speed.json").write_text(json.dumps(results, indent=2) + "\n")
 

@@ -9,7 +9,7 @@ import argparse
 
 import av
 
-ENCODER = {"crf": "16", "preset": "medium"}  # of libx264, as in vidinpaint
+ENCODER = {"crf": "16", "preset": "medium"}  # of libx264; vidinpaint itself takes the preset "faster"
 
 
 def transcode(source: str, target: str, box: str = "") -> None:

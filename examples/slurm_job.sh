@@ -25,7 +25,7 @@ if ((others)); then
   srun --nodes=$others --ntasks=$others --cpus-per-task="$cores" --exclude="$head" \
     ray start --address="$head:6379" --num-cpus="$cores" --block &
 fi
-# In the background, because bash handles no signal while it runs a command.
+# In the background, because bash handles no signal while it runs a command. Slurm ends Ray, too: nothing can drain.
 "${on_head[@]}" vidinpaint batch "$list" -o "$out" --runner ray --address "$head:6379" --config cluster \
-  --workers $((SLURM_JOB_NUM_NODES * cores - 1)) "$@" &
+  --workers $((SLURM_JOB_NUM_NODES * cores - 1)) --drain 0 "$@" &
 wait $!

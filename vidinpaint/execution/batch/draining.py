@@ -5,7 +5,6 @@ later. Ctrl-C ends a batch at once, also meanwhile.
 """
 
 import signal
-import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
 
@@ -14,10 +13,7 @@ from vidinpaint.execution.jobs.scheduler import Scheduler
 
 @contextmanager
 def draining_on_sigterm(scheduler: Scheduler, seconds: float) -> Iterator[None]:
-    """Within this context, SIGTERM calls `Scheduler.drain`; only the main thread can have it so."""
-    if threading.current_thread() is not threading.main_thread():
-        yield
-        return
+    """Within this context, SIGTERM calls `Scheduler.drain`; for the main thread only."""
     before = signal.signal(signal.SIGTERM, lambda *_: scheduler.drain(seconds))
     try:
         yield

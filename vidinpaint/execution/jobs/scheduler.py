@@ -73,7 +73,7 @@ class Scheduler:
             if monotonic() - checked > min(POLL_INTERVAL, self._stall / 4):
                 checked = monotonic()
                 self._replace_stalled(checked)
-            if self._deadline < math.inf:
+            if self._is_draining:
                 self._await_running()
             self._assign()
             self._assign_alone()
@@ -91,6 +91,10 @@ class Scheduler:
                 self._handle(event)
         if not self._queue.finished:
             raise KeyboardInterrupt
+
+    @property
+    def _is_draining(self) -> bool:
+        return self._deadline < math.inf
 
     @property
     def _is_busy(self) -> bool:
@@ -191,7 +195,8 @@ class Scheduler:
                 remedy = "Check that vidinpaint is installed on all machines, in the same version."
                 actual = f"{self._failed_starts} failed starts, the last one because: {why}"
                 raise WorkerError("workers that start", actual, remedy)
-        self._start(worker.kind)
+        if not self._is_draining:
+            self._start(worker.kind)
         if worker.task:
             state = self._queue.states[worker.job]
             state.running.discard(worker.task.window)

@@ -9,7 +9,6 @@ import socket
 import subprocess
 import sys
 import threading
-from contextlib import suppress
 from typing import Any
 
 from vidinpaint.core.errors import SettingError, WorkerError
@@ -45,15 +44,6 @@ def connect(address: str, options: dict[str, Any]) -> Any:
     if threading.current_thread() is threading.main_thread():
         signal.signal(signal.SIGTERM, handler)  # Ray's own handler exits without an exception
     return ray
-
-
-def draining_nodes(address: str) -> set[str]:
-    """IDs of the nodes that are about to end; a driver outside of the cluster is told none."""
-    with suppress(ImportError, AttributeError):  # no public function tells, and a later Ray may lack this one
-        from ray._private.state import state
-
-        return set() if "://" in address else set(state.get_draining_nodes())
-    return set()
 
 
 def in_short(error: BaseException) -> str:

@@ -7,27 +7,25 @@ A node on which a worker cannot be made, or whose check fails, is left out from 
 than the others compute theirs, and so take all of them.
 
 Ray drains a node that gets SIGTERM: it starts no actor there, and the node ends with its last one, or after some time.
-So workers on such a node are ended as soon as they have no task.
+So a worker on such a node is ended after its task. It asks for that itself: the driver would hang if the head is gone.
 """
 
 import logging
 import os
 import pickle
 import platform
-from collections.abc import Callable, Collection
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass, field
-from time import monotonic
 from typing import Any
 
 from vidinpaint.core.errors import WorkerError
-from vidinpaint.execution.runners.ray_connection import connect, draining_nodes, in_short
+from vidinpaint.execution.runners.ray_connection import connect, in_short
 from vidinpaint.execution.runners.thread_counts import set_thread_counts
 from vidinpaint.execution.runners.worker_pool import Event, Ready, Reply, WorkerDied, WorkerFactory, make_callable
 
 log = logging.getLogger(__name__)
 NODE_LABEL = "ray.io/node-id"
-DRAIN_INTERVAL = 1.0  # seconds between two questions which nodes are drained
 NodeCheck = Callable[[Any], None]
 """Called in a worker, with None at its start and then with each of its answers; raises WorkerError to leave its node
 out."""
@@ -56,8 +54,6 @@ class RayPool:
     _nodes: dict[int, tuple[str, str]] = field(default_factory=dict)  # ID and name, by worker
     _left_out: dict[str, str] = field(default_factory=dict)  # why, by ID
     _needed: set[str] = field(default_factory=set)  # resources
-    _draining: Collection[str] = ()  # IDs
-    _asked: float = 0.0  # when they were asked for
     _started: int = 0
 
     def __post_init__(self) -> None:
@@ -83,9 +79,6 @@ class RayPool:
         self._waiting[self._actors[worker].run.remote(task)] = worker, False
 
     def events(self, timeout: float) -> list[Event]:
-        return [*self._answers(timeout), *self._drained()]
-
-    def _answers(self, timeout: float) -> list[Event]:
         if not self._waiting:
             return []
         references = list(self._waiting)
@@ -93,22 +86,13 @@ class RayPool:
         if done and remaining:
             more, _ = self._ray.wait(remaining, num_returns=len(remaining), timeout=0)
             done = [*done, *more]
-        events = [event for reference in done if (event := self._event(reference))]
+        events = [event for reference in done for event in self._events_of(reference)]
         if self._left_out:
             unfit = {worker: why for worker, (node, _) in self._nodes.items() if (why := self._left_out.get(node))}
             events += [self._ended(worker, why) for worker, why in unfit.items()]
         return events
 
-    def _drained(self) -> list[Event]:
-        if monotonic() - self._asked > DRAIN_INTERVAL:
-            self._draining, self._asked = draining_nodes(self.address), monotonic()
-        if not self._draining:
-            return []
-        busy = {worker for worker, _ in self._waiting.values()}
-        idle = [worker for worker, (node, _) in self._nodes.items() if node in self._draining and worker not in busy]
-        return [self._ended(worker, "its node is drained") for worker in idle]
-
-    def _event(self, reference: Any) -> Event | None:
+    def _events_of(self, reference: Any) -> list[Event]:
         worker, starting = self._waiting.pop(reference)
         errors = self._ray.exceptions
         try:
@@ -117,12 +101,15 @@ class RayPool:
             cause = error.cause if isinstance(error, errors.RayTaskError) else None
             if cause and worker in self._nodes and (starting or isinstance(cause, WorkerError)):
                 self._leave_out(*self._nodes[worker], cause)
-                return None
-            return self._ended(worker, in_short(cause or error), isinstance(error, errors.OutOfMemoryError))
+                return []
+            return [self._ended(worker, in_short(cause or error), isinstance(error, errors.OutOfMemoryError))]
         if worker not in self._nodes:
             self._prepare(worker, value)
-            return None
-        return Ready(worker) if starting else Reply(worker, value)
+            return []
+        if starting:
+            return [Ready(worker)]
+        answer, is_drained = value
+        return [Reply(worker, answer), *([self._ended(worker, "its node is drained")] if is_drained else [])]
 
     def _prepare(self, worker: int, node: tuple[str, str]) -> None:
         self._nodes[worker] = node
@@ -180,7 +167,10 @@ def _actor_class() -> type:
 
 
 def _checked_callable(factory: WorkerFactory, threads: int, folder: str, pickled_check: bytes) -> Callable[[Any], Any]:
-    """Runs in a worker. folder: the current one of the driver, from which relative paths start."""
+    """Runs in a worker, whose answers it gives with `_is_drained`.
+
+    folder  the current one of the driver, from which relative paths start
+    """
     set_thread_counts(threads)
     with suppress(OSError):  # a node needs none where all places are absolute
         os.chdir(folder)
@@ -190,6 +180,15 @@ def _checked_callable(factory: WorkerFactory, threads: int, folder: str, pickled
     def checked(task: Any) -> Any:
         answer = call(task)
         check(answer)
-        return answer
+        return answer, _is_drained()
 
     return checked
+
+
+def _is_drained() -> bool:
+    """Whether the node of this worker is about to end."""
+    import ray
+
+    with suppress(AttributeError):  # no public function tells, and a later Ray may lack this one
+        return ray.get_runtime_context().get_node_id() in ray._private.state.state.get_draining_nodes()
+    return False

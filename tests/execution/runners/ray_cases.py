@@ -12,7 +12,7 @@ import socket
 import subprocess
 import sys
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import closing, contextmanager, suppress
 from pathlib import Path
 from typing import Any
@@ -24,12 +24,12 @@ from ray.cluster_utils import Cluster
 
 import vidinpaint
 from tests.execution.batch.batches import MASK, QUICK, clips, damage, decoded, events, listing, pixels, stable_records
-from tests.execution.jobs.fake_pool import inpainting, job
+from tests.execution.jobs.fake_pool import job
+from tests.execution.runners.fake_workers import FAKE, PATIENCE, check_after_failures, until
 from vidinpaint.cli import main
-from vidinpaint.core.errors import ClipError, SettingError, WorkerError
+from vidinpaint.core.errors import SettingError, WorkerError
 from vidinpaint.core.machine_cores import machine_cores
 from vidinpaint.execution.jobs.scheduler import Scheduler
-from vidinpaint.execution.jobs.worker import Failed, Task
 from vidinpaint.execution.jobs.worker_options import WorkerOptions, open_pool
 from vidinpaint.execution.runners.ray_pool import RayPool
 from vidinpaint.execution.runners.worker_pool import Event, WorkerDied
@@ -38,7 +38,6 @@ WINDOWS = 12
 """Of each of the three clips: enough that some are left when a worker, a node or the driver ends."""
 
 
-PATIENCE = 180  # seconds: a busy machine starts workers slowly
 TOKEN = secrets.token_hex(32)
 """Of the cluster that these tests start, and of no other."""
 
@@ -84,13 +83,6 @@ def inpainted(out: Path, at_least: int) -> list[dict[str, Any]]:
     """The events of inpainted windows, once there are that many."""
     until(lambda: (out / ".vidinpaint" / "events.jsonl").exists() and len(events_so_far(out)) >= at_least)
     return events_so_far(out)
-
-
-def until(reached: Callable[[], object]) -> None:
-    deadline = time.monotonic() + PATIENCE
-    while not reached():
-        assert time.monotonic() < deadline
-        time.sleep(0.01)
 
 
 def events_so_far(out: Path, kind: str = "inpainted") -> list[dict[str, Any]]:
@@ -242,22 +234,6 @@ def test_relative_paths_are_those_of_the_driver(
     assert list(decoded(tmp_path / "out")) == ["00.mp4"]
 
 
-FAKE = "tests.execution.runners.ray_cases:make_fake"
-
-
-def make_fake() -> Any:
-    """A worker that checks on which kind of machine it runs."""
-    import ray
-
-    gpus = bool(ray.get_gpu_ids())
-
-    def work(task: Task) -> Any:
-        assert gpus == (task.kind == "inpaint" and bool(task.job.needs)), "on the wrong machine"
-        return inpainting(0, task)
-
-    return work
-
-
 @pytest.mark.slow
 def test_windows_that_need_a_gpu_get_one(monkeypatch: pytest.MonkeyPatch) -> None:
     """Also where the other workers hold all cores. A fake GPU: Ray does not check the number that it is given."""
@@ -282,46 +258,12 @@ def odd_node(cluster: Cluster, **environment: str) -> Iterator[None]:
         cluster.remove_node(node, allow_graceful=True)  # or it would still be listed for some seconds
 
 
-def make_fake_that_fails_on_odd_nodes() -> Any:
-    """Elsewhere it is slow, until an odd node has had a task."""
-
-    def work(task: Task) -> Any:
-        tried = Path(task.job.work).with_name("tried")
-        if "ODD" in os.environ:
-            tried.touch()
-            return Failed(ClipError("a clip", "none", ""))
-        until(tried.exists)
-        return inpainting(0, task)
-
-    return work
-
-
-def check_after_failures(answer: object) -> None:
-    if isinstance(answer, Failed):
-        raise WorkerError("a disk", "none", "Mount it.")
-
-
 def test_a_node_that_breaks_fails_no_clip(cluster: Cluster, tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     jobs = [job(str(tmp_path / str(number)), 2) for number in range(20)]
     factory = f"{FAKE}_that_fails_on_odd_nodes"
     with odd_node(cluster, ODD="1"), closing(RayPool(factory, cluster.address, check=check_after_failures)) as pool:
         assert {state.status for state in Scheduler(pool, {"cpu": 5}).run(jobs)} == {"done"}
     assert caplog.text.count("is left out: expected a disk, found none. Mount it.") == 1
-
-
-def make_fake_that_drains_odd_nodes() -> Any:
-    """There, the first task sends SIGTERM to its node, and takes a while; elsewhere none ends before that."""
-
-    def work(task: Task) -> Any:
-        node = Path(task.job.work).with_name("node")
-        if "ODD" in os.environ:
-            os.kill(int(node.read_text()), signal.SIGTERM)
-            time.sleep(3)
-            node.unlink()  # a second task there would fail
-        until(lambda: not node.exists())
-        return inpainting(0, task)
-
-    return work
 
 
 @pytest.mark.slow

@@ -3,7 +3,7 @@
 import json
 import logging
 from collections.abc import Sequence
-from contextlib import closing, nullcontext
+from contextlib import closing
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -22,7 +22,6 @@ from vidinpaint.execution.jobs.job_state import JobState
 from vidinpaint.execution.jobs.scheduler import Scheduler
 from vidinpaint.execution.jobs.worker_options import WorkerOptions, check_devices, open_pool
 from vidinpaint.execution.runners.ray_metrics import RayMetrics
-from vidinpaint.execution.runners.ray_pool import RayPool
 from vidinpaint.execution.storage.places import find, join, name_of
 from vidinpaint.execution.storage.temporary_folder import clear_abandoned
 
@@ -121,9 +120,7 @@ def _run(
                 metrics.write_event(event, **facts)
 
         scheduler = Scheduler(pool, counts, on_event, workers.stall)
-        # a Ray that we have started gets the signal of our group too, and its workers then never answer
-        has_own_ray = isinstance(pool, RayPool) and pool.address == "local"
-        with draining_on_sigterm(scheduler, workers.drain) if workers.drain and not has_own_ray else nullcontext():
+        with draining_on_sigterm(scheduler, pool, workers.drain):
             states = scheduler.run(jobs)
     lines = sorted(map(_line, entries, states), key=lambda line: line.line)
     _write_summary(layout, lines, name_of(source))

@@ -20,8 +20,8 @@ from vidinpaint.core.report import Report
 from vidinpaint.core.unused_memory import return_unused_memory
 from vidinpaint.execution.checkpoints.fingerprint import program
 from vidinpaint.execution.jobs.clip_session import ClipSession
+from vidinpaint.execution.jobs.halve_windows import halve_windows
 from vidinpaint.execution.jobs.job import Job
-from vidinpaint.execution.jobs.smaller_windows import halve_windows
 from vidinpaint.execution.storage.outages import Outages
 from vidinpaint.execution.storage.places import is_url
 

@@ -11,10 +11,10 @@ from tests.execution.jobs.fake_pool import OUT_OF_MEMORY, FakePool
 from vidinpaint.core.window import Window
 from vidinpaint.execution.checkpoints.segment_store import DiskStore
 from vidinpaint.execution.jobs.clip_session import ClipSession
+from vidinpaint.execution.jobs.halve_windows import NOTE
 from vidinpaint.execution.jobs.job import Job
 from vidinpaint.execution.jobs.job_state import JobState
 from vidinpaint.execution.jobs.scheduler import Scheduler
-from vidinpaint.execution.jobs.smaller_windows import NOTE
 from vidinpaint.execution.jobs.worker import Answer, Inpainted, Task, Worker
 from vidinpaint.execution.storage.folder import open_folder
 

@@ -28,6 +28,18 @@ def pan(frames: int, height: int, width: int, dx: float, dy: float = 0.0, seed: 
     return np.clip(np.stack(views), 0, 1).astype(np.float32)
 
 
+def drive(frames: int, height: int, width: int, horizon: int, nearness: float) -> np.ndarray:
+    """float32 (T, H, W, 3): a road, and a sky that rests above the row `horizon`.
+
+    nearness  share of its distance by which the road comes nearer in a frame, for each row below the horizon
+    """
+    road, (down, right) = texture(512, 512), np.mgrid[-horizon : height - horizon, -width // 2 : width // 2]
+    distance = 1 / np.maximum(down, 8)
+    places = (np.dstack([70 * right * distance, 9000 * (distance + nearness * t)]) for t in range(frames))
+    views = [cv2.remap(road, at.astype("f4"), None, cv2.INTER_LINEAR, borderMode=cv2.BORDER_REFLECT) for at in places]  # type: ignore[call-overload]
+    return np.where((down < 15)[..., None], texture(height, width, 1), views)
+
+
 def reading(frames: np.ndarray) -> ReadPixels:
     """Of frames float32 (T, H, W, 3)."""
     return lambda t, box: np.asarray(frames[t, *box.slices])

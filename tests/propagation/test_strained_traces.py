@@ -82,3 +82,17 @@ def test_the_first_key_frame_is_one_in_which_nothing_passes() -> None:
 
 def test_key_frames_end_where_they_fill_nothing_but_themselves() -> None:
     assert len(key_frames(wobbling(3.0))) == 1
+
+
+@pytest.mark.parametrize(("nearness", "first_row"), [(0.002, 160), (0.004, 185)])
+def test_a_road_that_goes_away_is_followed_though_it_shrinks_and_slows(nearness: float, first_row: int) -> None:
+    """Above it, most of the picture rests. It came in at row 200; with one strain for all rows, it got to 193."""
+    count, horizon = 24, 140
+    centred = np.dstack([*np.mgrid[-horizon:110, -96:96][::-1]]).astype(np.float32)
+    depth = nearness * np.maximum(centred[..., 1:], 0)
+    forward, backward = (np.stack([centred / (1 + way * depth) - centred] * (count - 1)) for way in (1, -1))
+    error = np.zeros(forward.shape[:3], np.float32)
+    unknown = box_masks(count, 250, 192, (40, horizon, 112, 60))
+    pixels = np.full((*unknown.shape, 3), GROUND)
+    propagate(pixels, unknown, FlowPair(forward, backward, error, error, np.zeros(count - 1, bool)))
+    assert not unknown[-1, first_row:, 96].any()

@@ -13,6 +13,7 @@ from collections.abc import Mapping
 import numpy as np
 
 from vidinpaint.flow.consistency import forward_backward_error
+from vidinpaint.flow.flow_costs import GRID, flow_costs
 from vidinpaint.flow.interface import FlowMethod
 from vidinpaint.flow.unreliable_flow import NEAR
 from vidinpaint.numerics.channels import channel_mean
@@ -20,7 +21,6 @@ from vidinpaint.numerics.jump import SMALL, jump
 from vidinpaint.numerics.laplace import push_pull
 from vidinpaint.numerics.median import median
 from vidinpaint.numerics.morphology import dilate
-from vidinpaint.numerics.resampling import warped
 from vidinpaint.numerics.threads import in_threads, stacked
 
 MAX_DISAGREEING = 0.4  # share of the known pixels around the masks on which the two directions may disagree
@@ -29,9 +29,7 @@ MIN_JUMP, MIN_JUMP_SHARE = 2.0, 0.5  # pixels per frame, and share of the camera
 MIN_MOTION = 1.0  # pixels per frame that the camera must move to be compensated
 MIN_PEAK = 9.0  # see `jump`; one that is wrong only costs time
 MAX_COST_RATIO = 0.95  # largest ratio of the new flow's cost to the old one's at which the new flow is used
-MAX_DIFFERENCE = 25.0  # grey levels: limit of a pixel's cost, and its cost where the two directions disagree
 NEIGHBOURS = 2  # pairs before and after from which the camera's motion is taken
-GRID = 3  # pixels between the samples of the flow that are looked at
 MIN_SAMPLES = 11  # consistent samples that a pair needs for its median motion to count
 
 
@@ -75,8 +73,9 @@ def _try_shifts(
     def choose(pair: int, ahead: np.ndarray, behind: np.ndarray) -> None:
         shift = shifts[pair].astype(np.float32)
         ahead, behind = ahead + shift, _shifted(behind, -shifts[pair]) - shift
-        two = frames[pair], push_pull(frames[pair + 1], ~masks[pair + 1]), known[pair]
-        if _cost(*two, ahead, behind) < MAX_COST_RATIO * _cost(*two, forward[pair], backward[pair]):
+        two = frames[pair], push_pull(frames[pair + 1], ~masks[pair + 1])
+        new, old = flow_costs(*two, ahead, behind), flow_costs(*two, forward[pair], backward[pair])
+        if new[known[pair]].mean() < MAX_COST_RATIO * old[known[pair]].mean():
             forward[pair], backward[pair] = ahead, behind
 
     in_threads(lambda one: choose(*one), zip(shifts, aheads[::2], behinds[::2]))
@@ -91,13 +90,6 @@ def _jump(frames: np.ndarray, masks: np.ndarray) -> np.ndarray:
 def _share(chosen: np.ndarray, known: np.ndarray) -> np.ndarray:
     """float64 (P,): the share of the known samples that are chosen; both bool (P, h, w)."""
     return np.asarray((chosen & known).sum((1, 2)) / np.maximum(known.sum((1, 2)), 1))
-
-
-def _cost(first: np.ndarray, second: np.ndarray, known: np.ndarray, flow: np.ndarray, back: np.ndarray) -> float:
-    """Mean difference in grey levels along the flow over the known samples; back: the flow in the other direction."""
-    agreed = forward_backward_error(flow[None], back[None], every=GRID)[0] <= 1
-    difference = np.minimum(channel_mean(np.abs(warped(second, flow) - first))[::GRID, ::GRID] * 255, MAX_DIFFERENCE)
-    return float(np.where(agreed, difference, MAX_DIFFERENCE)[known].mean())
 
 
 def _camera(flow: np.ndarray, agreed: np.ndarray) -> tuple[np.ndarray, np.ndarray]:

@@ -21,6 +21,7 @@ from vidinpaint.flow.interface import FlowMethod
 from vidinpaint.flow.parallax import add_parallax
 from vidinpaint.flow.partly_hidden import keep_partly_hidden
 from vidinpaint.flow.passing_things import passing_things
+from vidinpaint.flow.perspective_compensation import compensate_perspective
 from vidinpaint.flow.plain_places import plain_places
 from vidinpaint.flow.planar import planar_fields
 from vidinpaint.flow.reaching_out import reaching_out
@@ -175,6 +176,7 @@ def flow_around(method: FlowMethod, frames: np.ndarray, masks: np.ndarray, finer
     still = static_pairs(frames, masks)
     forward, backward = method.estimate_around(frames, masks, ~still)
     compensate_camera(method, frames, masks, forward, backward)
+    compensate_perspective(method, frames, masks, forward, backward)
     if finer:
         pairs = ((*(each[t : t + 2] for each in finer), forward[t], backward[t]) for t in np.flatnonzero(~still))
         in_threads(lambda pair: method.match_finer(*pair), pairs)

@@ -16,6 +16,8 @@ from vidinpaint.numerics.simd import LANES, any_of, filled, gather, lane_numbers
 from vidinpaint.numerics.warping import AHEAD
 
 SPAN = 3  # samples of the flow to each side, between which it is compared
+CELL = 2 * GRID  # samples of the flow along a side of a cell, which has one `camera_strain`
+BENDS = 1.5  # times the change of a slope that count against it: beside a thing it ends, on a road it grows slowly
 ELASTIC = np.float32(0.05)  # per frame, which does not count: noise of the flow, parallax, a zoom of 2.5 %
 
 
@@ -39,17 +41,25 @@ def _difference(field, one, other):  # type: ignore[no-untyped-def]
 
 
 def camera_strain(fields: np.ndarray, step: int) -> np.ndarray:
-    """float32 (P,): the strain that most of each field of flow (P, h, w, 2) has evenly; step: see `FlowPair`.
+    """float32 (P, h / CELL, w / CELL): the strain that most of a row or of a column of flow (P, h, w, 2) has evenly.
 
-    A zoom, or a flight over the ground, deforms everything, and still leads from no thing to another.
+    A zoom deforms everything, a drive the rows of the road and the columns of a wall; and still they lead from no
+    thing to another. step: see `FlowPair`.
     """
-    samples = sampled_flow(fields, 2 * GRID)
+    samples = sampled_flow(fields, CELL)
     if not len(samples) or min(samples.shape[1:3]) < 3:
-        return np.zeros(len(samples), np.float32)
-    slope, bend = (
-        sum(np.median(lengths(np.diff(samples, order, axis)), (1, 2)) for axis in (1, 2)) for order in (1, 2)
-    )
-    return np.asarray(np.maximum(slope - 2 * bend, 0) / (2 * GRID * step), np.float32)
+        return np.zeros(samples.shape[:3], np.float32)
+    even = _even_slope(samples) + _even_slope(samples.swapaxes(1, 2)).swapaxes(1, 2)
+    rows, columns = (np.median(even, axis, keepdims=True) for axis in (2, 1))
+    return np.asarray(np.maximum(np.maximum(rows, columns), 0) / (CELL * step), np.float32)
+
+
+def _even_slope(samples: np.ndarray) -> np.ndarray:
+    """(P, h, w): how much flow (P, h, w, 2) changes from one row to the next; less where it bends."""
+    changes = np.diff(samples, axis=1)
+    before, after = changes[:, :-1], changes[:, 1:]
+    even = (lengths(before) + lengths(after)) / 2 - BENDS * lengths(after - before)
+    return np.pad(even, ((0, 0), (1, 1), (0, 0)), "edge")
 
 
 def mean_strain(flow: FlowPair, masks: np.ndarray) -> np.ndarray:

@@ -10,6 +10,9 @@ from vidinpaint.core.window import Box
 from vidinpaint.planning.motion import shift
 from vidinpaint.planning.shots import find_shots
 from vidinpaint.planning.split_screen import SplitScreen
+from vidinpaint.planning.spreading import spreading
+
+EVERY = 4  # frames from one `spreading` to the next; it takes time, and changes slowly
 
 
 @dataclass(frozen=True, eq=False)
@@ -18,7 +21,8 @@ class Timeline:
 
     pts     int64 (T,) in units of time_base seconds
     shots   half-open frame ranges, in order; frames that nobody looked at are in none
-    motion  float32 (T,): shift of each frame from the previous one, relative to the height; 0 where it is unknown
+    motion  float32 (T,): shift of each frame from the previous one, relative to the height; 0 where it is unknown.
+            Every few frames it is the `spreading` instead, where that is more
     picture  the part of the frames between black or plain bars. Default: None, there are none
     field_delays  float32 (T,): time from the even rows of each frame to its odd ones, in frames; see `FieldDelays`.
             Default: None, no frame is interlaced
@@ -56,6 +60,8 @@ def make_timeline(frames: Iterable[tuple[int, np.ndarray]], time_base: Fraction)
         for stamp, grey in frames:
             pts.append(stamp)
             motion.append(0.0 if previous is None else shift(previous, grey))
+            if previous is not None and len(motion) % EVERY == 0:
+                motion[-1] = max(motion[-1], spreading(previous, grey))
             previous = grey
             yield grey
 

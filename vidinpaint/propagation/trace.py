@@ -11,9 +11,10 @@ from typing import NamedTuple
 
 import numpy as np
 
-from vidinpaint.core.flow_pair import FlowPair
+from vidinpaint.core.flow_pair import FlowPair, sampled_flow
 from vidinpaint.flow.static_pairs import repeated_pictures
-from vidinpaint.flow.strain import camera_strain, strain_at
+from vidinpaint.flow.strain import CELL, camera_strain, strain_at
+from vidinpaint.numerics.channels import lengths
 from vidinpaint.numerics.kernels import inner, kernel, run_in_ranges
 from vidinpaint.numerics.lane_warping import (
     cell_at,
@@ -27,7 +28,7 @@ from vidinpaint.numerics.lane_warping import (
     value_at,
 )
 from vidinpaint.numerics.mask_pixels import MaskPixels
-from vidinpaint.numerics.simd import LANES, any_of, filled, gather, lane_numbers, prefetch, store, where
+from vidinpaint.numerics.simd import LANES, any_of, filled, gather, lane_numbers, prefetch, store, where, whole
 from vidinpaint.numerics.threads import shared_out
 from vidinpaint.numerics.warping import AHEAD, sample_colour
 
@@ -37,6 +38,7 @@ rests starts to move, something that moves has covered it."""
 ANY_ACCELERATION = 1e6
 PARALLAX = 0.25  # of the speed of the camera, where that is more: what is near moves faster than what is far
 SHAKES = 3.0  # times `FlowPair.shake`, where that is more: the corners of a picture roll faster than most of it
+APPROACH = 1.5  # times speed times `camera_strain`, where that is more: a road gets faster as it comes nearer
 TOGETHER = 0.5  # pixels by which neighbours may move apart on the way to a source and still lead to one place
 AT_ONCE = 20_000  # pixels of a frame that are worth a thread of their own
 MOST = np.float32(0.67)  # weight of the neighbours that must lead there; with .5 some traces end 2 pixels away
@@ -67,8 +69,8 @@ class _Ways(NamedTuple):
     motion        two float32 (T - 1, h, w, 2): the flow, on a grid of `step` pixels
     disagreement  two float32 (T - 1, h, w): its forward-backward errors
     camera        two float32 (T - 1, 2): motion of the camera
-    allowed       two float32 (T - 1,): pixels per frame by which motion relative to the camera may change
-    usual         float32 (T - 1,): strain that does not count, see `camera_strain`
+    allowed       two like `usual`: pixels per frame by which motion relative to the camera may change
+    usual         two float32 (T - 1, h / CELL, w / CELL): strain that does not count, see `camera_strain`
     step          pixels from one sample to the next
     threshold     of the forward-backward error
     """
@@ -77,7 +79,7 @@ class _Ways(NamedTuple):
     disagreement: tuple[np.ndarray, np.ndarray]
     camera: tuple[np.ndarray, np.ndarray]
     allowed: tuple[np.ndarray, np.ndarray]
-    usual: np.ndarray
+    usual: tuple[np.ndarray, np.ndarray]
     step: int
     threshold: np.float32
 
@@ -104,12 +106,13 @@ def find_candidates(
         colour=np.zeros((count, 2, 3), np.float32),
         strain=np.zeros((count, 2), np.float32),
     )
+    usual = camera_strain(flow.forward, flow.step), camera_strain(flow.backward, flow.step)
     ways = _Ways(
         (flow.forward, flow.backward),
         (flow.forward_error, flow.backward_error),
         flow.camera,
-        (_allowed(flow, 0), _allowed(flow, 1)),
-        camera_strain(flow.forward, flow.step),
+        (_allowed(flow, 0, usual[0]), _allowed(flow, 1, usual[1])),
+        usual,
         flow.step,
         np.float32(threshold),
     )
@@ -128,13 +131,14 @@ def find_candidates(
     return candidates
 
 
-def _allowed(flow: FlowPair, side: int) -> np.ndarray:
+def _allowed(flow: FlowPair, side: int, usual: np.ndarray) -> np.ndarray:
     """See `_Ways`; without a limit at a repeated picture, where everything stops, and in the pair that comes next."""
     camera, repeated = flow.camera[side], np.pad(repeated_pictures(flow.static), 1)
     speed = np.sqrt(camera[:, 0] ** 2 + camera[:, 1] ** 2)
     allowed = np.maximum(np.maximum(MAX_ACCELERATION, PARALLAX * speed), SHAKES * flow.shake)
     allowed[repeated[1:-1] | (repeated[2:] if side else repeated[:-2])] = ANY_ACCELERATION
-    return np.asarray(allowed, np.float32)
+    approach = APPROACH * usual * lengths(sampled_flow(flow.backward if side else flow.forward, CELL))
+    return np.asarray(np.maximum(allowed[:, None, None], approach), np.float32)
 
 
 @kernel
@@ -142,7 +146,7 @@ def _trace(start, stop, t, side, unknown, mask_pixels, index, ways, candidates):
     """Trace the entries start to stop, all of frame t, forward (side 0) or backward (side 1); `LANES` at once."""
     offsets, ys, xs = mask_pixels
     motion, disagreement = ways.motion[side], ways.disagreement[side]
-    camera, allowed = ways.camera[side], ways.allowed[side]
+    camera, allowed, usual = ways.camera[side], ways.allowed[side], ways.usual[side]
     (_, rows, columns), step = disagreement.shape, 1 - 2 * side
     for first in range(start, stop, LANES):
         entries, going = lanes_from(first, stop), lane_numbers() + first < stop
@@ -154,22 +158,31 @@ def _trace(start, stop, t, side, unknown, mask_pixels, index, ways, candidates):
             cell = cell_at(column, row, rows, columns)
             (dx, dy), disagrees = motion_at(motion[pair], cell), value_at(disagreement[pair], cell)
             going &= ~(disagrees > ways.threshold)
+            coarse = _nearest_cell(row, usual.shape[1]) * usual.shape[2] + _nearest_cell(column, usual.shape[2])
             change_x, change_y = dx - camera[pair, 0] - relative_x, dy - camera[pair, 1] - relative_y
             relative_x, relative_y = dx - camera[pair, 0], dy - camera[pair, 1]
             if hops:
-                going &= change_x * change_x + change_y * change_y <= allowed[pair] ** 2
+                (limit,) = gather(allowed, (pair, 0, 0), coarse, 1)
+                going &= change_x * change_x + change_y * change_y <= limit * limit
                 if offsets[now] < offsets[now + 1]:
                     going &= ~_join(first, going, side, unknown, index[now], x, y, (error, strain, hops), candidates)
             if not any_of(going):
                 break
             x, y, error = x + dx, y + dy, error + disagrees
-            strain += max(strain_at(motion[pair], column, row, ways.step) - ways.usual[pair], 0)
+            (even,) = gather(usual, (pair, 0, 0), coarse, 1)
+            strain += max(strain_at(motion[pair], column, row, ways.step) - even, 0)
             frame = filled(now + step, LANES)
             arrived = going & is_known(unknown, frame, x, y)
             _write(first, arrived, side, (frame, x, y, error, filled(hops + 1, LANES), strain), candidates)
             going &= ~arrived & is_inside(x, y, unknown.shape[1], unknown.shape[2])
             if not any_of(going):
                 break
+
+
+@inner
+def _nearest_cell(place, count):  # type: ignore[no-untyped-def]
+    """Along one axis, of places among the samples of the flow; see `camera_strain`."""
+    return min(whole(place / CELL + 0.5), count - 1)
 
 
 @inner

@@ -1,0 +1,27 @@
+"""`spreading`: how fast the ground moves apart before a camera that drives, or together behind it.
+
+The picture as a whole does not shift then, and yet the road crosses a small crop in one step. A larger crop reaches to
+where it is slower, which `flow/perspective_compensation.py` needs.
+"""
+
+import numpy as np
+
+from vidinpaint.flow.dis import Dis
+from vidinpaint.numerics.threads import one_opencv_thread
+
+FLOW = Dis("ultrafast", finest=0)
+MIN_SIDE = 16  # pixels
+
+
+def spreading(before: np.ndarray, after: np.ndarray) -> float:
+    """The speed of the slower one of both lower corners, relative to the height; 0 unless they go opposite ways.
+
+    before, after  grey pictures uint8 (h, w)
+    """
+    height, width = before.shape
+    if min(height, width) < MIN_SIDE:
+        return 0.0
+    with one_opencv_thread():
+        sideways = FLOW.between(before[height // 2 :], after[height // 2 :])[..., 0]
+    left, right = np.median(sideways[:, : width // 3]), np.median(sideways[:, -(width // 3) :])
+    return float(min(abs(left), abs(right)) / height) if left * right < 0 else 0.0

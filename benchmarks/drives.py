@@ -127,7 +127,7 @@ def main() -> None:
         frames = drive(shared, options.seed, speed, options.frames, *size)
         for kind in MASKS:
             masks = scaled_masks(masks_for(kind, shared, len(frames)), *size)
-            ours = vidinpaint.inpaint(frames, masks, settings=[BLIND, *options.set])
+            ours = vidinpaint.inpaint(frames * ~masks[..., None], masks, settings=[BLIND, *options.set])
             found = measure(ours, frames, masks)
             rows[f"{speed} | {kind}"] = [float(found[key]) for key in ("psnr", "deep", "warp_error_ratio")]
             results = {"telea": telea(frames, masks), "vidinpaint": ours, "truth": frames}

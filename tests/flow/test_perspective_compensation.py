@@ -4,7 +4,7 @@ import numpy as np
 import pytest
 
 import vidinpaint
-from tests.scenes import box_masks, drive, pan, psnr
+from tests.scenes import box_masks, drive, pan, psnr, texture
 from vidinpaint.flow.interface import FlowMethod
 from vidinpaint.flow.masked_dis import MaskedDis
 from vidinpaint.flow.perspective_compensation import compensate_perspective
@@ -45,13 +45,14 @@ def test_a_time_stamp_on_the_road_shows_the_road() -> None:
     assert psnr(result[2:] / 255, truth[2:] / 255, MASKS[2:]) > 28
 
 
-@pytest.mark.parametrize("scene", ["pan", "noise", "no masks", "all masked"])
+@pytest.mark.parametrize("scene", ["pan", "noise", "bonnet", "no masks", "all masked"])
 def test_other_flow_is_not_estimated_again(scene: str) -> None:
     class Never(FlowMethod):
         def estimate(self, frames: np.ndarray, wanted: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
-            raise AssertionError("no plane is strained")
+            raise AssertionError("no plane is worth it")
 
     noise = np.random.default_rng(0).random(DRIVE.shape, np.float32)
-    frames = {"pan": pan(T, H, W, 9.0), "noise": noise}.get(scene, DRIVE)
+    bonnet = np.where(np.arange(H)[:, None, None] < 114, DRIVE, texture(H, W, 2))
+    frames = {"pan": pan(T, H, W, 9.0), "noise": noise, "bonnet": bonnet}.get(scene, DRIVE)
     masks = {"no masks": np.zeros_like(MASKS), "all masked": np.ones_like(MASKS)}.get(scene, MASKS)
     compensate_perspective(Never(), frames, masks, *MaskedDis().estimate_around(frames, masks, np.ones(T - 1, bool)))

@@ -26,6 +26,7 @@ AROUND = 100  # pixels from the masks; with 48, the flow had failed in all of th
 NEIGHBOURS = 3  # pairs before and after, among whose planes that of a pair is chosen
 MIN_POINTS, POINTS = 30, 400  # to which a plane is fitted: at least, and about
 MAX_ERROR, MIN_INLIERS = 1.0, 0.3  # pixels between a point's motion and the plane's; share of points within that
+RESTS, MOVES, MAX_RESTING = 0.5, 3.0, 0.25  # pixels per frame, twice; share of the rim of a mask
 ROUNDS = 2  # the flow of the first one reaches closer to the camera, and gives better planes
 AT_ONCE = 8  # pairs, whose frames and flow are held twice
 SIGMA, CLEAR = 8.0, 0.25  # samples over which costs are compared; grey levels by which one flow wins wholly
@@ -64,7 +65,9 @@ def _planes(pairs: list[int], masks: np.ndarray, forward: np.ndarray, backward: 
         if len(near) > 1:
             places = np.stack([_moved(points, plane) for plane in near])
             usual = near[np.abs(places - np.median(places, 0)).mean((1, 2)).argmin()]
-            if MIN_STRAIN < _strain(usual, points) < MAX_STRAIN:
+            if MIN_STRAIN < _strain(usual, points) < MAX_STRAIN and not _is_at_bonnet(
+                usual, masks[pair], backward[pair]
+            ):
                 planes[pair] = usual
     return planes
 
@@ -85,6 +88,16 @@ def _strain(plane: np.ndarray, points: np.ndarray) -> float:
     steps = np.eye(2, dtype=np.float32)
     slopes = (np.hypot(*(_moved(points + step, plane) - _moved(points, plane) - step).T) for step in steps)
     return float(np.quantile(sum(slopes), 0.8))
+
+
+def _is_at_bonnet(plane: np.ndarray, mask: np.ndarray, flow: np.ndarray) -> bool:
+    """Whether something rests beside the mask where the plane moves: the road would flicker over its hidden edge."""
+    points = _points(dilate(mask, 2 * NEAR) > dilate(mask, NEAR))
+    if not len(points):
+        return False
+    x, y = points.T.astype(int)
+    rests = (np.hypot(*flow[y, x].T) < RESTS) & (np.hypot(*(_moved(points, plane) - points).T) > MOVES)
+    return bool(rests.mean() > MAX_RESTING)
 
 
 def _try_planes(

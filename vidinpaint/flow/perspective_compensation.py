@@ -26,7 +26,8 @@ AROUND = 100  # pixels from the masks; with 48, the flow had failed in all of th
 NEIGHBOURS = 3  # pairs before and after, among whose planes that of a pair is chosen
 MIN_POINTS, POINTS = 30, 400  # to which a plane is fitted: at least, and about
 MAX_ERROR, MIN_INLIERS = 1.0, 0.3  # pixels between a point's motion and the plane's; share of points within that
-RESTS, MOVES, MAX_RESTING = 0.5, 3.0, 0.25  # pixels per frame, twice; share of the rim of a mask
+RESTS, MOVES = 0.5, 3.0  # pixels per frame
+MAX_RESTING = 0.25  # share of the rim of a mask
 ROUNDS = 2  # the flow of the first one reaches closer to the camera, and gives better planes
 AT_ONCE = 8  # pairs, whose frames and flow are held twice
 SIGMA, CLEAR = 8.0, 0.25  # samples over which costs are compared; grey levels by which one flow wins wholly
@@ -84,10 +85,10 @@ def _fitted(mask: np.ndarray, forward: np.ndarray, backward: np.ndarray) -> np.n
 
 
 def _strain(plane: np.ndarray, points: np.ndarray) -> float:
-    """What it reaches at a fifth of the points (N, 2)."""
+    """What it has at nearly all points (N, 2): under a mask that reaches the horizon, the plane would bend that."""
     steps = np.eye(2, dtype=np.float32)
     slopes = (np.hypot(*(_moved(points + step, plane) - _moved(points, plane) - step).T) for step in steps)
-    return float(np.quantile(sum(slopes), 0.8))
+    return float(np.quantile(sum(slopes), 0.1))
 
 
 def _is_at_bonnet(plane: np.ndarray, mask: np.ndarray, flow: np.ndarray) -> bool:

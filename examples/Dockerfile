@@ -1,4 +1,4 @@
-# An image for the nodes of a cluster; docs/guides/cluster.md says how to build it.
+# An image for the nodes of a cluster; build_image.sh builds it.
 FROM python:3.12-slim
 # KubeRay asks by wget whether a node is healthy; `ray up` copies files by rsync, and its head starts nodes by ssh.
 RUN apt-get update && apt-get install --yes --no-install-recommends wget rsync openssh-client \

@@ -55,5 +55,7 @@ def test_other_flow_is_not_estimated_again(scene: str) -> None:
     bonnet = np.where(np.arange(H)[:, None, None] < 114, DRIVE, texture(H, W, 2))
     frames = {"pan": pan(T, H, W, 9.0), "noise": noise, "bonnet": bonnet}.get(scene, DRIVE)
     tall = box_masks(T, H, W, (84, HORIZON - 10, 24, 100))
-    masks = {"up to the horizon": tall, "no masks": np.zeros_like(MASKS), "all masked": np.ones_like(MASKS)}.get(scene, MASKS)
+    masks = {"up to the horizon": tall, "no masks": np.zeros_like(MASKS), "all masked": np.ones_like(MASKS)}.get(
+        scene, MASKS
+    )
     compensate_perspective(Never(), frames, masks, *MaskedDis().estimate_around(frames, masks, np.ones(T - 1, bool)))

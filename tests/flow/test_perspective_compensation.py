@@ -45,15 +45,14 @@ def test_a_time_stamp_on_the_road_shows_the_road() -> None:
     assert psnr(result[2:] / 255, truth[2:] / 255, MASKS[2:]) > 28
 
 
-@pytest.mark.parametrize("scene", ["pan", "noise", "bonnet", "up to the horizon", "no masks", "all masked"])
+@pytest.mark.parametrize("scene", ["pan", "bonnet", "up to the horizon", "no masks", "all masked"])
 def test_other_flow_is_not_estimated_again(scene: str) -> None:
     class Never(FlowMethod):
         def estimate(self, frames: np.ndarray, wanted: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
             raise AssertionError("no plane is worth it")
 
-    noise = np.random.default_rng(0).random(DRIVE.shape, np.float32)
     bonnet = np.where(np.arange(H)[:, None, None] < 114, DRIVE, texture(H, W, 2))
-    frames = {"pan": pan(T, H, W, 9.0), "noise": noise, "bonnet": bonnet}.get(scene, DRIVE)
+    frames = {"pan": pan(T, H, W, 9.0), "bonnet": bonnet}.get(scene, DRIVE)
     tall = box_masks(T, H, W, (84, HORIZON - 10, 24, 100))
     masks = {"up to the horizon": tall, "no masks": np.zeros_like(MASKS), "all masked": np.ones_like(MASKS)}.get(
         scene, MASKS

@@ -13,6 +13,13 @@ T, H, W = 9, 144, 192
 HORIZON, NEARNESS = 30, 0.0026
 MASKS = box_masks(T, H, W, (30, 104, 60, 20))
 DRIVE = drive(T, H, W, HORIZON, NEARNESS)
+OTHERS = {
+    "pan": (pan(T, H, W, 9.0), MASKS),
+    "bonnet": (np.where(np.arange(H)[:, None, None] < 114, DRIVE, texture(H, W, 2)), MASKS),
+    "up to the horizon": (DRIVE, box_masks(T, H, W, (84, HORIZON - 10, 24, 100))),
+    "no masks": (DRIVE, np.zeros_like(MASKS)),
+    "all masked": (DRIVE, np.ones_like(MASKS)),
+}
 
 
 def true_backward() -> np.ndarray:
@@ -45,16 +52,11 @@ def test_a_time_stamp_on_the_road_shows_the_road() -> None:
     assert psnr(result[2:] / 255, truth[2:] / 255, MASKS[2:]) > 28
 
 
-@pytest.mark.parametrize("scene", ["pan", "bonnet", "up to the horizon", "no masks", "all masked"])
+@pytest.mark.parametrize("scene", OTHERS)
 def test_other_flow_is_not_estimated_again(scene: str) -> None:
     class Never(FlowMethod):
         def estimate(self, frames: np.ndarray, wanted: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
             raise AssertionError("no plane is worth it")
 
-    bonnet = np.where(np.arange(H)[:, None, None] < 114, DRIVE, texture(H, W, 2))
-    frames = {"pan": pan(T, H, W, 9.0), "bonnet": bonnet}.get(scene, DRIVE)
-    tall = box_masks(T, H, W, (84, HORIZON - 10, 24, 100))
-    masks = {"up to the horizon": tall, "no masks": np.zeros_like(MASKS), "all masked": np.ones_like(MASKS)}.get(
-        scene, MASKS
-    )
+    frames, masks = OTHERS[scene]
     compensate_perspective(Never(), frames, masks, *MaskedDis().estimate_around(frames, masks, np.ones(T - 1, bool)))

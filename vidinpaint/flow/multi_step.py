@@ -1,0 +1,109 @@
+"""Multi-step flow: slow motion is measured between frames that lie apart, and the steps between them add up to that.
+
+From one frame to the next, flow errs by some hundredths of a pixel, and always the same way; a camera that creeps even
+seems to rest. Under a mask that stays, a slow background is followed for a hundred frames, and arrives pixels off its
+place. Flow over several frames errs hardly more than that over one. So it is estimated as well, improved in the same
+way if it is still slow, and its difference to the chain of single steps is spread evenly over these. Source: Crivelli,
+Fradet, Conze, Robert, Pérez 2015, Robust Optical Flow Integration (multi-step flow).
+"""
+
+from collections.abc import Callable
+from dataclasses import replace
+
+import cv2
+import numpy as np
+
+from vidinpaint.core.flow_pair import GRID, FlowPair, sampled_flow
+from vidinpaint.flow.inertia import BLOCK, add_in_blocks
+from vidinpaint.flow.static_pairs import repeated_pictures
+from vidinpaint.numerics.channels import lengths
+from vidinpaint.numerics.local_mean import local_mean
+from vidinpaint.numerics.morphology import dilate
+from vidinpaint.numerics.resampling import block_means, warped
+from vidinpaint.numerics.threads import in_threads
+
+Estimate = Callable[[np.ndarray, np.ndarray], FlowPair]
+STEP = 5  # frames, about, over which flow is estimated
+FAST, MIN_SLOW = 3.0, 0.25  # pixels per frame that are no longer slow; share of the hidden flow that must be slow
+MAX_GAP = 1.5  # pixels between the long flow and the chain, from which on one of them has followed another thing
+CREEPS = 0.01  # pixels per frame under the masks, from which on pairs that seemed static are not
+LIGHT, MAX_DIFFERENCE = 9, 10 / 255  # pixels over which a change of light is left out of a match; limit of the rest
+RIM, SIGMA, CLEAR = 5, 5.0, 0.2 / 255
+"""Pixels beside the masks that are not compared; blocks over which matches are; the loss at which the long flow is dropped."""
+
+
+def multi_step_flow(estimate: Estimate, frames: np.ndarray, masks: np.ndarray) -> FlowPair:
+    """What `estimate` gives for frames and masks, with less drift where it is slow. For masks that stay.
+
+    frames float32 (T, H, W, 3) RGB in [0, 1], masks bool (T, H, W), True = unknown; pixels under them play no part.
+    """
+    flow = estimate(frames, masks)
+    if len(frames) <= STEP or flow.background or not _is_slow(flow, masks):
+        return flow
+    ends = np.linspace(0, len(frames) - 1, round((len(frames) - 1) / STEP) + 1).round().astype(int)
+    long = multi_step_flow(estimate, frames[ends], masks[ends])
+    static, repeated = flow.static.copy(), repeated_pictures(flow.static)
+
+    def correct(number: int) -> None:
+        first, last = ends[number : number + 2]
+        steps, both = flow.cut(slice(first, last + 1)), ends[number : number + 2]
+        gap = _gap(steps, long.forward[number], long.forward_ok[number], frames[both], masks[both])
+        if _creeps(gap / (last - first), masks[first]):
+            static[first:last] &= repeated[first:last]
+        _spread(gap, steps, ~static[first:last])
+
+    in_threads(correct, np.flatnonzero(~long.static).tolist())
+    return replace(flow, static=static)
+
+
+def _is_slow(flow: FlowPair, masks: np.ndarray) -> bool:
+    speeds = lengths(sampled_flow(flow.forward, GRID))[masks[:-1, ::GRID, ::GRID]]
+    return bool(np.count_nonzero(speeds < FAST) > MIN_SLOW * len(speeds))
+
+
+def _creeps(drift: np.ndarray, mask: np.ndarray) -> bool:
+    """Whether most of a mask bool (H, W) does; drift float32 (h, w, 2): pixels per frame, in blocks."""
+    hidden = block_means(mask.astype(np.float32), BLOCK)
+    return bool(hidden[lengths(drift) > CREEPS].sum() > hidden.sum() / 2)
+
+
+def _gap(steps: FlowPair, long: np.ndarray, is_ok: np.ndarray, frames: np.ndarray, masks: np.ndarray) -> np.ndarray:
+    """float32 (h, w, 2), pixels in blocks: what the chain of steps lacks, as far as the long flow can be trusted.
+
+    long, is_ok    float32 (H, W, 2) and bool (H, W): the flow over all steps, and where it is consistent
+    frames, masks  the two at its ends
+    """
+    chain = block_means(steps.forward[0], BLOCK)
+    for step in steps.forward[1:]:
+        chain += warped(block_means(step, BLOCK), chain / BLOCK)
+    gap, speed = block_means(long, BLOCK) - chain, lengths(chain) / len(steps.forward)
+    largest = MAX_GAP * (1 + int(steps.static.sum()))  # what seemed static has not been measured
+    doubt = (1 + (lengths(gap) / largest) ** 4) * (1 + (speed / FAST) ** 4)
+    trust = block_means(is_ok.astype(np.float32), BLOCK) / doubt
+    chain = cv2.resize(chain, None, fx=BLOCK, fy=BLOCK)[: long.shape[0], : long.shape[1]]
+    return np.asarray(cv2.GaussianBlur(gap * (trust * _fit(long, chain, frames, masks))[..., None], (0, 0), 1))
+
+
+def _fit(long: np.ndarray, chain: np.ndarray, frames: np.ndarray, masks: np.ndarray) -> np.ndarray:
+    """float32 (h, w) in [0, 1]: 1 unless the known pixels near a block match worse along the long flow."""
+    first, second = (cv2.cvtColor(frame, cv2.COLOR_RGB2GRAY) * ~mask for frame, mask in zip(frames, masks))
+
+    def costs(flow: np.ndarray) -> np.ndarray:
+        difference = warped(second, flow) - first
+        return np.asarray(np.minimum(np.abs(difference - cv2.blur(difference, (LIGHT, LIGHT))), MAX_DIFFERENCE))
+
+    unknown = dilate(masks[0] | (warped(masks[1].astype(np.float32), long) > 0), RIM)
+    known = block_means(unknown.astype(np.float32), BLOCK) == 0
+    loss = local_mean(block_means(costs(long) - costs(chain), BLOCK), known, SIGMA)
+    return np.asarray(np.clip(1 - loss / CLEAR, 0, 1))
+
+
+def _spread(gap: np.ndarray, steps: FlowPair, moving: np.ndarray) -> None:
+    """Add a `_gap` to the steps that are moving, bool (n,), in place; to both directions alike: their errors hold."""
+    share = gap / np.float32(max(1, np.count_nonzero(moving)))
+    for forward, backward, moves in zip(steps.forward, steps.backward, moving):
+        arrived = warped(share, block_means(backward, BLOCK) / BLOCK)
+        if moves:
+            add_in_blocks(forward, share)
+            add_in_blocks(backward, -arrived)
+        share = arrived

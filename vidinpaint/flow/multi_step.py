@@ -24,7 +24,8 @@ from vidinpaint.numerics.threads import in_threads
 
 Estimate = Callable[[np.ndarray, np.ndarray], FlowPair]
 STEP = 5  # frames, about, over which flow is estimated
-FAST, MIN_SLOW = 3.0, 0.25  # pixels per frame that are no longer slow; share of the hidden flow that must be slow
+FAST = 3.0  # pixels per frame that are no longer slow
+OFTEN = 0.25  # share of the hidden flow that must be slow, or of the pairs that must seem static
 MAX_GAP = 1.5  # pixels between the long flow and the chain, from which on one of them has followed another thing
 CREEPS = 0.01  # pixels per frame under the masks, from which on pairs that seemed static are not
 LIGHT, MAX_DIFFERENCE = 9, 10 / 255  # pixels over which a change of light is left out of a match; limit of the rest
@@ -32,23 +33,27 @@ RIM, SIGMA, CLEAR = 5, 5.0, 0.2 / 255
 """Pixels beside the masks that are not compared; blocks over which matches are; the loss at which the long flow is dropped."""
 
 
-def multi_step_flow(estimate: Estimate, frames: np.ndarray, masks: np.ndarray) -> FlowPair:
-    """What `estimate` gives for frames and masks, with less drift where it is slow. For masks that stay.
+def with_multi_step(flow: FlowPair, estimate: Estimate, frames: np.ndarray, masks: np.ndarray, stay: bool) -> FlowPair:
+    """The flow with less drift where it is slow; it takes over the arrays of a flow whose step is 1, and changes them.
 
-    frames float32 (T, H, W, 3) RGB in [0, 1], masks bool (T, H, W), True = unknown; pixels under them play no part.
+    estimate  gives the flow of some of the frames, and their masks
+    frames    float32 (T, H, W, 3) RGB in [0, 1]; what they show under the masks plays no part
+    masks     bool (T, H, W), True = unknown
+    stay      whether the masks do. Under others traces are short, and only a camera that seems to rest is examined
     """
-    flow = estimate(frames, masks)
-    if len(frames) <= STEP or flow.background or not _is_slow(flow, masks):
+    if len(frames) <= STEP or flow.background or not (_is_slow(flow, masks) if stay else flow.static.mean() > OFTEN):
         return flow
     ends = np.linspace(0, len(frames) - 1, round((len(frames) - 1) / STEP) + 1).round().astype(int)
-    long = multi_step_flow(estimate, frames[ends], masks[ends])
+    frames, masks = frames[ends], masks[ends]
+    long = with_multi_step(estimate(frames, masks), estimate, frames, masks, stay)
     static, repeated = flow.static.copy(), repeated_pictures(flow.static)
 
     def correct(number: int) -> None:
-        first, last = ends[number : number + 2]
-        steps, both = flow.cut(slice(first, last + 1)), ends[number : number + 2]
-        gap = _gap(steps, long.forward[number], long.forward_ok[number], frames[both], masks[both])
-        if _creeps(gap / (last - first), masks[first]):
+        both = slice(number, number + 2)
+        first, last = ends[both]
+        steps = flow.cut(slice(first, last + 1))
+        gap = _gap(steps, long.forward[number], long.forward_error[number] <= 1, frames[both], masks[both])
+        if _creeps(gap / (last - first), masks[number]):
             static[first:last] &= repeated[first:last]
         _spread(gap, steps, ~static[first:last])
 
@@ -58,7 +63,7 @@ def multi_step_flow(estimate: Estimate, frames: np.ndarray, masks: np.ndarray) -
 
 def _is_slow(flow: FlowPair, masks: np.ndarray) -> bool:
     speeds = lengths(sampled_flow(flow.forward, GRID))[masks[:-1, ::GRID, ::GRID]]
-    return bool(np.count_nonzero(speeds < FAST) > MIN_SLOW * len(speeds))
+    return bool(np.count_nonzero(speeds < FAST) > OFTEN * len(speeds))
 
 
 def _creeps(drift: np.ndarray, mask: np.ndarray) -> bool:

@@ -29,7 +29,7 @@ from vidinpaint.flow.followed_things import block_followed_things
 from vidinpaint.flow.interface import FlowMethod
 from vidinpaint.flow.learned_completion import LearnedCompletion
 from vidinpaint.flow.local_cuts import with_local_cuts
-from vidinpaint.flow.multi_step import multi_step_flow
+from vidinpaint.flow.multi_step import with_multi_step
 from vidinpaint.flow.second_pass import needs_second_pass
 from vidinpaint.inpainters.interface import inpaint_array
 from vidinpaint.inpainters.pde.telea import Telea
@@ -82,7 +82,7 @@ class EstimateFlow(Settings):
     options: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
     correction: bool = setting(True, "Whether a small network corrects the flow of masked_dis, except under strokes.")
     drift: bool = setting(True, "Whether flow under moving masks is corrected by matching what goes in and comes out.")
-    multi_step: bool = setting(True, "Whether slow motion under masks that stay is also measured over several frames.")
+    multi_step: bool = setting(True, "Whether slow motion is also measured over several frames, against drift.")
     followed_things: bool = setting(True, "Whether what a fast camera follows is kept from coming in as background.")
     learned: bool = setting(False, "Whether a small bundled network helps to complete flow under the mask.")
     note: str = setting("", "Why this method was selected; for the report.", internal=True)
@@ -142,9 +142,10 @@ class EstimateFlow(Settings):
             method = method.for_thin_masks()
 
         def estimate(frames: np.ndarray, mask: np.ndarray, finer: Frames | None) -> FlowPair:
-            single_steps = partial(self._estimate, method, finer=finer, kind=kind)
-            stays = self.multi_step and not (kind.follows or come_and_go(mask))
-            flow = multi_step_flow(single_steps, frames, mask) if stays else single_steps(frames, mask)
+            flow = self._estimate(method, frames, mask, finer, kind)
+            if self.multi_step:
+                stay = not (kind.follows or come_and_go(mask))
+                flow = with_multi_step(flow, partial(self._estimate, method, finer=None, kind=kind), frames, mask, stay)
             if self.drift and kind.follows and not kind.strokes:
                 correct_drift(frames, mask, flow)
             if self.followed_things and not (flow.background or flow.static.all()):

@@ -24,11 +24,11 @@ from vidinpaint.video.pixels.colour import rgb_from_planes
 FRAMES, HEIGHT, WIDTH, BOX = 20, 96, 160, (60, 30, 30, 40)
 TOLERANCE, FEW = 1.1, 500  # other processors round differently, and a few decisions depend on it
 WORK: dict[str, dict[str, int]] = {
-    "moving camera": {"converted to RGB": 858848, "flow": 437200, "traced": 24000},
+    "moving camera": {"converted to RGB": 858848, "flow": 548880, "traced": 24000},
     "static camera": {
         "converted to RGB": 858848, "flow": 45800, "interpolated": 1200, "synthesised": 1200, "traced": 46800,
     },
-    "moving camera, shadows": {"converted to RGB": 858848, "flow": 785680, "interpolated": 26400, "traced": 24000},
+    "moving camera, shadows": {"converted to RGB": 858848, "flow": 906960, "interpolated": 26400, "traced": 24000},
 }  # fmt: skip
 """Pixels, by what is done with them."""
 

@@ -19,18 +19,21 @@ from vidinpaint.flow.static_pairs import repeated_pictures
 from vidinpaint.numerics.channels import lengths
 from vidinpaint.numerics.local_mean import local_mean
 from vidinpaint.numerics.morphology import dilate
-from vidinpaint.numerics.resampling import block_means, warped
+from vidinpaint.numerics.resampling import block_any, block_means, warped
 from vidinpaint.numerics.threads import in_threads
 
 Estimate = Callable[[np.ndarray, np.ndarray], FlowPair]
 STEP = 5  # frames, about, over which flow is estimated
+RESTS = 2.0  # pixels within which a picture only trembles, as in a projector
 FAST = 3.0  # pixels per frame that are no longer slow
 OFTEN = 0.25  # share of the hidden flow that must be slow, or of the pairs that must seem static
-MAX_GAP = 1.5  # pixels between the long flow and the chain, from which on one of them has followed another thing
+MAX_GAP = 1.5
+"""Pixels between the long flow and the chain, from which on one of them has followed another thing. Each step that
+seemed to rest adds as much: it has not been measured."""
 CREEPS = 0.01  # pixels per frame under the masks, from which on pairs that seemed static are not
 LIGHT, MAX_DIFFERENCE = 9, 10 / 255  # pixels over which a change of light is left out of a match; limit of the rest
-RIM, SIGMA, CLEAR = 5, 5.0, 0.2 / 255
-"""Pixels beside the masks that are not compared; blocks over which matches are; the loss at which the long flow is dropped."""
+RIM, SIGMA = 5, 5.0  # pixels beside the masks that are not compared; blocks over which matches are
+WORSE = 0.2 / 255  # difference of a match, beyond that of the chain, at which the long flow is dropped
 
 
 def with_multi_step(flow: FlowPair, estimate: Estimate, frames: np.ndarray, masks: np.ndarray, stay: bool) -> FlowPair:
@@ -41,29 +44,34 @@ def with_multi_step(flow: FlowPair, estimate: Estimate, frames: np.ndarray, mask
     masks     bool (T, H, W), True = unknown
     stay      whether the masks do. Under others traces are short, and only a camera that seems to rest is examined
     """
-    if len(frames) <= STEP or flow.background or not (_is_slow(flow, masks) if stay else flow.static.mean() > OFTEN):
+    if len(frames) <= STEP or flow.background or not masks.any() or not _may_drift(flow, masks, stay):
         return flow
-    ends = np.linspace(0, len(frames) - 1, round((len(frames) - 1) / STEP) + 1).round().astype(int)
+    ends = np.linspace(0, len(flow.static), round(len(flow.static) / STEP) + 1).round().astype(int)
     frames, masks = frames[ends], masks[ends]
     long = with_multi_step(estimate(frames, masks), estimate, frames, masks, stay)
-    static, repeated = flow.static.copy(), repeated_pictures(flow.static)
+    static, resting = flow.static.copy(), flow.static & ~repeated_pictures(flow.static)
 
     def correct(number: int) -> None:
         both = slice(number, number + 2)
         first, last = ends[both]
-        steps = flow.cut(slice(first, last + 1))
-        gap = _gap(steps, long.forward[number], long.forward_error[number] <= 1, frames[both], masks[both])
+        steps, largest = flow.cut(slice(first, last + 1)), MAX_GAP * (1 + int(resting[first:last].sum()))
+        gap = _gap(steps, long.cut(both), frames[both], masks[both], largest)
         if _creeps(gap / (last - first), masks[number]):
-            static[first:last] &= repeated[first:last]
+            static[first:last] &= ~resting[first:last]
         _spread(gap, steps, ~static[first:last])
 
     in_threads(correct, np.flatnonzero(~long.static).tolist())
     return replace(flow, static=static)
 
 
-def _is_slow(flow: FlowPair, masks: np.ndarray) -> bool:
-    speeds = lengths(sampled_flow(flow.forward, GRID))[masks[:-1, ::GRID, ::GRID]]
-    return bool(np.count_nonzero(speeds < FAST) > OFTEN * len(speeds))
+def _may_drift(flow: FlowPair, masks: np.ndarray, stay: bool) -> bool:
+    """Whether many pairs seem static; or the masks stay, and what they hide leaves its place slowly."""
+    seems_static = bool(flow.static.mean() > OFTEN)
+    if seems_static or not stay:
+        return seems_static
+    (places,) = block_any(masks.max(0, keepdims=True), GRID)
+    hidden = sampled_flow(flow.forward, GRID)[:, places]
+    return bool(np.mean(lengths(hidden) < FAST) > OFTEN and np.median(lengths(np.ptp(hidden.cumsum(0), 0))) > RESTS)
 
 
 def _creeps(drift: np.ndarray, mask: np.ndarray) -> bool:
@@ -72,21 +80,20 @@ def _creeps(drift: np.ndarray, mask: np.ndarray) -> bool:
     return bool(hidden[lengths(drift) > CREEPS].sum() > hidden.sum() / 2)
 
 
-def _gap(steps: FlowPair, long: np.ndarray, is_ok: np.ndarray, frames: np.ndarray, masks: np.ndarray) -> np.ndarray:
+def _gap(steps: FlowPair, long: FlowPair, frames: np.ndarray, masks: np.ndarray, largest: float) -> np.ndarray:
     """float32 (h, w, 2), pixels in blocks: what the chain of steps lacks, as far as the long flow can be trusted.
 
-    long, is_ok    float32 (H, W, 2) and bool (H, W): the flow over all steps, and where it is consistent
-    frames, masks  the two at its ends
+    long     the flow over all steps; frames, masks: the two at its ends
+    largest  pixels of a gap that counts half
     """
-    chain = block_means(steps.forward[0], BLOCK)
+    (direct,), chain = long.forward, block_means(steps.forward[0], BLOCK)
     for step in steps.forward[1:]:
         chain += warped(block_means(step, BLOCK), chain / BLOCK)
-    gap, speed = block_means(long, BLOCK) - chain, lengths(chain) / len(steps.forward)
-    largest = MAX_GAP * (1 + int(steps.static.sum()))  # what seemed static has not been measured
+    gap, speed = block_means(direct, BLOCK) - chain, lengths(chain) / len(steps.forward)
     doubt = (1 + (lengths(gap) / largest) ** 4) * (1 + (speed / FAST) ** 4)
-    trust = block_means(is_ok.astype(np.float32), BLOCK) / doubt
-    chain = cv2.resize(chain, None, fx=BLOCK, fy=BLOCK)[: long.shape[0], : long.shape[1]]
-    return np.asarray(cv2.GaussianBlur(gap * (trust * _fit(long, chain, frames, masks))[..., None], (0, 0), 1))
+    trust = block_means(long.forward_ok[0].astype(np.float32), BLOCK) / doubt
+    trust *= _fit(direct, cv2.resize(chain, None, fx=BLOCK, fy=BLOCK)[: len(direct), : direct.shape[1]], frames, masks)
+    return np.asarray(cv2.GaussianBlur(gap * trust[..., None], (0, 0), 1))
 
 
 def _fit(long: np.ndarray, chain: np.ndarray, frames: np.ndarray, masks: np.ndarray) -> np.ndarray:
@@ -100,12 +107,12 @@ def _fit(long: np.ndarray, chain: np.ndarray, frames: np.ndarray, masks: np.ndar
     unknown = dilate(masks[0] | (warped(masks[1].astype(np.float32), long) > 0), RIM)
     known = block_means(unknown.astype(np.float32), BLOCK) == 0
     loss = local_mean(block_means(costs(long) - costs(chain), BLOCK), known, SIGMA)
-    return np.asarray(np.clip(1 - loss / CLEAR, 0, 1))
+    return np.asarray(np.clip(1 - loss / WORSE, 0, 1))
 
 
 def _spread(gap: np.ndarray, steps: FlowPair, moving: np.ndarray) -> None:
     """Add a `_gap` to the steps that are moving, bool (n,), in place; to both directions alike: their errors hold."""
-    share = gap / np.float32(max(1, np.count_nonzero(moving)))
+    share = gap / max(1, int(moving.sum()))
     for forward, backward, moves in zip(steps.forward, steps.backward, moving):
         arrived = warped(share, block_means(backward, BLOCK) / BLOCK)
         if moves:

@@ -63,6 +63,7 @@ def test_a_logo_near_the_corner_of_a_zooming_clip_gains_by_it() -> None:
     picture, masks = np.rint(255 * texture(H, W)).astype(np.uint8), box_masks(20, H, W, (120, 8, 32, 20))
     views = (cv2.getRotationMatrix2D((W / 2, H / 2), 0, 1.025**t) for t in range(20))
     truth = np.stack([cv2.warpAffine(picture, view, (W, H), flags=cv2.INTER_CUBIC) for view in views])
-    results = (vidinpaint.inpaint(truth, masks, settings={"flow": {"correction": on}}) for on in (False, True))
+    choices = ({"correction": on, "multi_step": False} for on in (False, True))  # that removes the same bias
+    results = (vidinpaint.inpaint(truth, masks, settings={"flow": chosen}) for chosen in choices)
     without, with_it = (psnr(result[10:] / 255, truth[10:] / 255, masks[10:]) for result in results)
     assert with_it > without + 1

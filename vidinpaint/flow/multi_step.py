@@ -54,10 +54,11 @@ def with_multi_step(flow: FlowPair, estimate: Estimate, frames: np.ndarray, mask
     def correct(number: int) -> None:
         both = slice(number, number + 2)
         first, last = ends[both]
-        steps, largest = flow.cut(slice(first, last + 1)), MAX_GAP * (1 + int(resting[first:last].sum()))
-        gap = _gap(steps, long.cut(both), frames[both], masks[both], largest)
+        steps = flow.cut(slice(first, last + 1))
+        unmeasured = resting[first:last] & ~_has_jolt(steps)
+        gap = _gap(steps, long.cut(both), frames[both], masks[both], MAX_GAP * (1 + int(unmeasured.sum())))
         if _creeps(gap / (last - first), masks[number]):
-            static[first:last] &= ~resting[first:last]
+            static[first:last] &= ~unmeasured
         _spread(gap, steps, ~static[first:last])
 
     in_threads(correct, np.flatnonzero(~long.static).tolist())
@@ -72,6 +73,11 @@ def _may_drift(flow: FlowPair, masks: np.ndarray, stay: bool) -> bool:
     (places,) = block_any(masks.max(0, keepdims=True), GRID)
     hidden = sampled_flow(flow.forward, GRID)[:, places]
     return bool(np.mean(lengths(hidden) < FAST) > OFTEN and np.median(lengths(np.ptp(hidden.cumsum(0), 0))) > RESTS)
+
+
+def _has_jolt(steps: FlowPair) -> np.bool_:
+    """Whether something is fast in one of them: a gap is then its doing, and the rest before and after it is real."""
+    return np.any(lengths(sampled_flow(steps.forward, GRID)) > FAST)
 
 
 def _creeps(drift: np.ndarray, mask: np.ndarray) -> bool:

@@ -16,7 +16,7 @@ from typing import NamedTuple
 
 import cv2
 import numpy as np
-from cases import HEIGHT, WIDTH, clip_paths, load_clip, load_masks, shared_folder
+from cases import WIDTH, clip_paths, load_clip, load_masks, scaled_masks, shared_folder
 from contact_sheet import contact_sheet
 from tqdm import tqdm
 
@@ -46,9 +46,14 @@ class Scene(NamedTuple):
 
 
 def scene(ground: np.ndarray, path: Path, number: int) -> Scene:
-    """The object of a clip that has masks, over frames uint8 (T, H, W, 3); odd numbers have a shadow."""
+    """The object of a clip that has masks, over frames uint8 (T, H, W, 3); odd numbers have a shadow.
+
+    Over more than `FRAMES`, it plays forward and backward, and takes all of them for the same way.
+    """
     random = np.random.default_rng(number)
-    pixels, masks = _moved(load_clip(path, FRAMES), load_masks(path.with_name(f"{path.stem}_mask"), FRAMES), random)
+    played, size = np.pad(np.arange(FRAMES), (0, len(ground) - FRAMES), "reflect"), ground.shape[2:0:-1]
+    masks = scaled_masks(load_masks(path.with_name(f"{path.stem}_mask"), FRAMES), *size)
+    pixels, masks = _moved(load_clip(path, FRAMES, *size)[played], masks[played], random)
     slant, length = random.uniform((0.3, 0.15), (0.9, 0.35)) * random.choice((-1, 1), 2)
     depth, blur = random.uniform((0.3, 0.8), (0.65, 2.5))
     shadow = number % 2 * np.stack([cv2.GaussianBlur(_flattened(mask, slant, length), (0, 0), blur) for mask in masks])
@@ -62,10 +67,11 @@ def _moved(frames: np.ndarray, masks: np.ndarray, random: np.random.Generator) -
     """Both, scaled to `AREA`, and shifted so that the object goes across the middle of the frame."""
     scale, speed = min(1.0, np.sqrt(AREA / masks.mean())), random.uniform(2, 5) * random.choice((-1, 1))
     y, x = np.argwhere(masks.any(0)).mean(0)
-    left, top = WIDTH / 2 - scale * x, HEIGHT / 2 - scale * y
-    moves = [np.array([[scale, 0, left + speed * (t - FRAMES / 2)], [0, scale, top]]) for t in range(FRAMES)]
+    count, height, width = masks.shape
+    left, top, way = width / 2 - scale * x, height / 2 - scale * y, speed * FRAMES * width / WIDTH
+    moves = [np.array([[scale, 0, left + way * (t / count - 0.5)], [0, scale, top]]) for t in range(count)]
     pixels, shares = (
-        np.stack([cv2.warpAffine(*one, (WIDTH, HEIGHT)) for one in zip(each.astype(np.float32), moves)])
+        np.stack([cv2.warpAffine(*one, (width, height)) for one in zip(each.astype(np.float32), moves)])
         for each in (frames, masks)
     )
     return pixels, shares > 0.5
@@ -75,7 +81,7 @@ def _flattened(mask: np.ndarray, slant: float, length: float) -> np.ndarray:
     """float32 (H, W): the outline of a mask, laid on the ground; slant and length are relative to its height."""
     foot = np.flatnonzero(mask.any(1))[-1] + 3
     laid = np.array([[1, -slant, slant * foot], [0, length, (1 - length) * foot]])
-    return cv2.warpAffine(mask.astype(np.float32), laid, (WIDTH, HEIGHT))
+    return cv2.warpAffine(mask.astype(np.float32), laid, mask.shape[::-1])
 
 
 def figures(result: np.ndarray, truth: np.ndarray, case: Scene) -> dict[str, float]:

@@ -1,9 +1,10 @@
 """Quality before a camera that moves slowly, as in a slide show or a slow push-in, without and with `flow.multi_step`.
 
-    python benchmarks/slow_cameras.py [--shared ../shared] [--size 432x240] [--frames 100] [--seed 0]
+    python benchmarks/slow_cameras.py [--shared ../shared] [--size 432x240] [--frames 100] [--seed 0] [--masks box]
 
 The camera pans and zooms over a photo, at speeds from .05 to 1 pixel of 240 rows a frame; the clip gets noise, and is
-compressed. Prints a Markdown table, and writes a picture of each case to build/slow_cameras.
+compressed. Real objects, one with a shadow, are laid over it as in `objects.py`; they need 32 frames or more.
+Prints a Markdown table, and writes a picture of each case to build/slow_cameras.
 """
 
 import argparse
@@ -14,9 +15,10 @@ from pathlib import Path
 
 import cv2
 import numpy as np
-from cases import BLIND, HEIGHT, WIDTH, load_clip, logo, scaled_masks, shared_folder
+from cases import BLIND, HEIGHT, WIDTH, clip_paths, load_clip, logo, scaled_masks, shared_folder
 from contact_sheet import contact_sheet
 from imposed_marks import write_clip
+from objects import OBJECTS, Scene, scene
 from quality import PICTURES, measure
 from tqdm import tqdm
 
@@ -24,6 +26,7 @@ import vidinpaint
 
 SPEEDS = 0.05, 0.1, 0.3, 1.0
 MASKS = "box", "letters", "subtitle", "object"
+REAL = "real object", "with shadow"
 FIGURES = "psnr", "deep", "warp_error_ratio"
 
 
@@ -61,26 +64,35 @@ def masks_for(kind: str, frames: int) -> np.ndarray:
     return masks > 0
 
 
+def case_of(kind: str, frames: np.ndarray, shared: Path, number: int) -> Scene:
+    """One of `MASKS` or `REAL` over frames uint8 (T, H, W, 3); the number chooses the real object."""
+    if kind in REAL:
+        return scene(frames, clip_paths(shared)[OBJECTS[number % len(OBJECTS)]], 2 * number + REAL.index(kind))
+    masks = scaled_masks(masks_for(kind, len(frames)), *frames.shape[2:0:-1])
+    return Scene(frames * ~masks[..., None], masks, masks)
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--shared", default="../shared")
     parser.add_argument("--size", default=f"{WIDTH}x{HEIGHT}")
     parser.add_argument("--frames", type=int, default=100)
     parser.add_argument("--seed", type=int, default=0)
+    parser.add_argument("--masks", default=",".join(MASKS + REAL))
     options = parser.parse_args()
     shared, size, rows = shared_folder(options.shared), tuple(map(int, options.size.split("x"))), {}
-    for speed in tqdm(SPEEDS, unit="clip"):
+    for number, speed in enumerate(tqdm(SPEEDS, unit="clip"), len(SPEEDS) * options.seed):
         frames = slow_camera(shared, options.seed, speed, options.frames, *size)
-        for kind in MASKS:
-            masks = scaled_masks(masks_for(kind, len(frames)), *size)
+        for kind in options.masks.split(","):
+            case, settings = case_of(kind, frames, shared, number), [] if kind in REAL else [BLIND]
             results = {
-                name: vidinpaint.inpaint(frames * ~masks[..., None], masks, settings=[BLIND, f"flow.multi_step={on}"])
+                name: vidinpaint.inpaint(case.given, case.masks, settings=[*settings, f"flow.multi_step={on}"])
                 for name, on in (("without", "false"), ("with", "true"))
             }
-            found = [measure(result, frames, masks) for result in results.values()]
+            found = [measure(result, frames, case.covered) for result in results.values()]
             rows[f"{speed} | {kind}"] = [[float(each[figure]) for each in found] for figure in FIGURES]
             picture = PICTURES.with_name("slow_cameras") / f"{options.seed}_{options.size}_{speed}_{kind}.jpg"
-            contact_sheet(picture, {**results, "truth": frames}, masks)
+            contact_sheet(picture, {**results, "truth": frames}, case.covered)
     print("| speed | masks | PSNR, dB | feature distance | warping error |\n|---|---|---|---|---|")
     for name, figures in {**rows, "mean |": np.mean([*rows.values()], 0)}.items():
         print("|", name, *(f"| {old:.{n}f} to {new:.{n}f}" for (old, new), n in zip(figures, (1, 3, 2))), "|")

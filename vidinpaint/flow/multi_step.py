@@ -16,16 +16,19 @@ import numpy as np
 from vidinpaint.core.flow_pair import GRID, FlowPair, sampled_flow
 from vidinpaint.flow.inertia import BLOCK, add_in_blocks
 from vidinpaint.flow.static_pairs import repeated_pictures
-from vidinpaint.numerics.channels import lengths
+from vidinpaint.numerics.channels import grey_levels, lengths
 from vidinpaint.numerics.local_mean import local_mean
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.numerics.resampling import block_any, block_means, warped
+from vidinpaint.numerics.same_view import compare_views
 from vidinpaint.numerics.threads import in_threads
 
 Estimate = Callable[[np.ndarray, np.ndarray], FlowPair]
 STEP = 5  # frames, about, over which flow is estimated
 RESTS = 2.0  # pixels within which a picture only trembles, as in a projector
 FAST = 3.0  # pixels per frame that are no longer slow
+HARDLY = 0.2  # pixels per frame below which even short traces, and those along a plane, drift
+MIN_EQUAL_SHARE, MAX_SHIFT = 0.4, 0.25  # by `compare_views`, of a camera on a tripod, even before a crowd
 OFTEN = 0.25  # share of the hidden flow that must be slow, or of the pairs that must seem static
 MAX_GAP = 1.5
 """Pixels between the long flow and the chain, from which on one of them has followed another thing. Each step that
@@ -42,9 +45,9 @@ def with_multi_step(flow: FlowPair, estimate: Estimate, frames: np.ndarray, mask
     estimate  gives the flow of some of the frames, and their masks
     frames    float32 (T, H, W, 3) RGB in [0, 1]; what they show under the masks plays no part
     masks     bool (T, H, W), True = unknown
-    stay      whether the masks do. Under others traces are short, and only a camera that seems to rest is examined
+    stay      whether the masks do. Under others traces are short, and only a camera that hardly moves is examined
     """
-    if len(frames) <= STEP or flow.background or not masks.any() or not _may_drift(flow, masks, stay):
+    if len(frames) <= STEP or not masks.any() or not _may_drift(flow, frames, masks, stay):
         return flow
     ends = np.linspace(0, len(flow.static), round(len(flow.static) / STEP) + 1).round().astype(int)
     frames, masks = frames[ends], masks[ends]
@@ -65,14 +68,24 @@ def with_multi_step(flow: FlowPair, estimate: Estimate, frames: np.ndarray, mask
     return replace(flow, static=static)
 
 
-def _may_drift(flow: FlowPair, masks: np.ndarray, stay: bool) -> bool:
-    """Whether many pairs seem static; or the masks stay, and what they hide leaves its place slowly."""
-    seems_static = bool(flow.static.mean() > OFTEN)
-    if seems_static or not stay:
-        return seems_static
+def _may_drift(flow: FlowPair, frames: np.ndarray, masks: np.ndarray, stay: bool) -> bool:
+    """Whether the camera creeps, many pairs seem static, or the masks stay and what they hide leaves slowly."""
     (places,) = block_any(masks.max(0, keepdims=True), GRID)
     hidden = sampled_flow(flow.forward, GRID)[:, places]
-    return bool(np.mean(lengths(hidden) < FAST) > OFTEN and np.median(lengths(np.ptp(hidden.cumsum(0), 0))) > RESTS)
+    speed = lengths(hidden)
+    if np.median(speed) < HARDLY and _has_moved(frames, masks):
+        return True
+    if flow.background:
+        return False
+    if flow.static.mean() > OFTEN:
+        return True
+    return bool(stay and np.mean(speed < FAST) > OFTEN and np.median(lengths(np.ptp(hidden.cumsum(0), 0))) > RESTS)
+
+
+def _has_moved(frames: np.ndarray, masks: np.ndarray) -> bool:
+    """Whether the last frame shows another view than the first: a camera on a tripod needs no further flow."""
+    equal, shift = compare_views(grey_levels(frames[0]), grey_levels(frames[-1]), ~dilate(masks[0] | masks[-1], 1))
+    return equal < MIN_EQUAL_SHARE or shift > MAX_SHIFT
 
 
 def _has_jolt(steps: FlowPair) -> np.bool_:

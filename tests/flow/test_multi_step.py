@@ -22,6 +22,10 @@ def estimate(frames: np.ndarray, masks: np.ndarray) -> FlowPair:
     return first_flow(MaskedDis(), frames, masks, follows=False).completed
 
 
+def never(frames: np.ndarray, masks: np.ndarray) -> FlowPair:
+    raise AssertionError("it is not worth it")
+
+
 def even_flow(dx: float, frames: int = T) -> FlowPair:
     """That of a camera which moves by dx pixels a frame."""
     flow = replace(FlowPair.zero(frames, H, W), static=np.zeros(frames - 1, bool))
@@ -49,6 +53,19 @@ def test_a_camera_that_creeps_no_longer_seems_to_rest(stay: bool) -> None:
     flow = with_multi_step(flow, estimate, frames, MASKS, stay)
     assert way(flow) == pytest.approx(CREEPING * (T - 1), abs=0.2)
     assert not flow.static.any()
+
+
+@pytest.mark.parametrize("static", [True, False], ids=["nothing else moves", "the plane seemed to rest"])
+def test_the_background_behind_an_object_creeps_too(static: bool) -> None:
+    resting = replace(FlowPair.zero(T, H, W), static=np.full(T - 1, static), background=True)
+    flow = with_multi_step(resting, estimate, pan(T, H, W, CREEPING), MASKS, stay=False)
+    assert way(flow) == pytest.approx(CREEPING * (T - 1), abs=0.3)
+    assert flow.background
+
+
+def test_a_camera_on_a_tripod_needs_no_more_flow() -> None:
+    flow = replace(FlowPair.zero(T, H, W), background=True)
+    assert with_multi_step(flow, never, pan(T, H, W, 0), MASKS, stay=False) is flow
 
 
 def test_a_camera_still_rests_under_grain_and_light_that_changes() -> None:
@@ -93,12 +110,10 @@ def test_pixels_under_the_masks_play_no_part() -> None:
     ],
 )
 def test_other_flow_is_not_estimated_again(flow: Callable[[], FlowPair], stay: bool) -> None:
-    def never(frames: np.ndarray, masks: np.ndarray) -> FlowPair:
-        raise AssertionError("it is not worth it")
-
     given = flow()
     count = len(given.static) + 1
-    assert with_multi_step(given, never, pan(count, H, W, 0.5), MASKS[:count], stay) is given
+    frames = pan(count, H, W, 0.5 * (way(given) > 1))
+    assert with_multi_step(given, never, frames, MASKS[:count], stay) is given
 
 
 def test_a_wire_between_the_samples_of_the_flow_counts() -> None:

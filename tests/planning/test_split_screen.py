@@ -14,6 +14,7 @@ from vidinpaint.planning.crops import find_crops
 from vidinpaint.planning.dividers import Dividers
 from vidinpaint.planning.split_screen import SplitScreen
 from vidinpaint.planning.timeline import Timeline, joined
+from vidinpaint.stages import plan
 from vidinpaint.video.thumbnails import ScannedFrame
 
 T, H, W = 9, 96, 200
@@ -77,6 +78,38 @@ def test_the_edges_of_a_panel_that_is_removed_divide_nothing() -> None:
     (screen,), whole = _found(frames), Box(0, 0, W, H)
     assert screen.panes(whole, [Box(0, 60, W, 20)]) == [whole]
     assert len(screen.panes(whole, [Box(50, 62, 100, 16)])) == 3, "only the words on it"
+
+
+def test_an_edge_that_an_object_passes_before_divides_nothing() -> None:
+    screen, across = SplitScreen(0, T, (60, 100), (48,)), [Box(80 + t, 10, 40, 20) for t in range(T)]
+    assert screen.not_crossed(across, W, H) == SplitScreen(0, T, (60,), (48,))
+    assert screen.not_crossed(across[:2], W, H) == screen, "a slip of the masks"
+    assert screen.not_crossed([Box(70, 10, 33, 20)] * T, W, H) == screen, "it is cut off there, and its mask is grown"
+
+
+def _pole() -> np.ndarray:
+    """A resting camera before a pole with stripes, which passes for a divider."""
+    frames = np.repeat(BRIGHT[:1], 2 * T, 0)
+    frames[:, :, 98:102] = np.where(np.arange(H) // 5 % 2, 20, 90)[:, None, None]
+    assert _found(frames)
+    return frames
+
+
+def test_a_pole_behind_a_subtitle_is_taken_from_the_frames_that_show_it() -> None:
+    truth, masks = _pole(), box_masks(2 * T, H, W, (70, 40, 60, 12))
+    masks[:3] = masks[-3:] = False
+    result = vidinpaint.inpaint(truth * ~masks[..., None], masks, grow=0)
+    assert np.abs(result - truth.astype(int)).max() <= 2
+
+
+def test_an_object_that_passes_a_pole_is_inpainted_in_one_crop(monkeypatch: pytest.MonkeyPatch) -> None:
+    plans, make_windows = [], plan.make_windows
+    monkeypatch.setattr(plan, "make_windows", lambda *given: plans.append(make_windows(*given)) or plans[-1])
+    frames, masks = _pole(), np.zeros((2 * T, H, W), bool)
+    for t in range(2 * T):
+        frames[t, 35:60, 55 + 3 * t :][:, :40], masks[t, 35:60, 55 + 3 * t :][:, :40] = DARK[0, :25, :40], True
+    vidinpaint.inpaint(frames, masks, settings=["mask_fit.tracked=true"])
+    assert [len(window.crops) for window in plans[0]] == [1]
 
 
 def test_the_edge_of_a_bar_divides_nothing() -> None:

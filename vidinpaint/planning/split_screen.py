@@ -5,7 +5,7 @@ do at black bars; otherwise one picture bleeds into the next, and drags the line
 """
 
 from collections.abc import Collection, Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import pairwise
 
 import numpy as np
@@ -14,6 +14,7 @@ from vidinpaint.core.window import Box
 
 THIN = 0.025  # of the width or height of the frame: a pane up to that is the line between two others
 ALONG, NEAR = 0.8, 8  # share of a divider, and pixels from it, of a mask that runs along it
+CROSSING = 3  # boxes of objects that must lie across an edge; fewer may be slips of the masks
 
 
 @dataclass(frozen=True)
@@ -39,6 +40,15 @@ class SplitScreen:
         across = _parts(_beside(self.columns, tall), picture.x, picture.width)
         down = _parts(_beside(self.rows, wide), picture.y, picture.height)
         return [Box(left, top, right - left, bottom - top) for top, bottom in down for left, right in across]
+
+    def not_crossed(self, objects: Collection[Box], width: int, height: int) -> "SplitScreen":
+        """Without the edges that objects pass before, given by their boxes in frames of that size.
+
+        Before a camera that rests, a door frame or a pole looks like a divider: one photo of twenty has such an edge.
+        """
+        columns = _not_crossed(self.columns, [(box.x, box.width) for box in objects], THIN * width)
+        rows = _not_crossed(self.rows, [(box.y, box.height) for box in objects], THIN * height)
+        return replace(self, columns=columns, rows=rows)
 
     def is_divider(self, crop: Box, width: int, height: int) -> bool:
         """Whether a crop lies in a thin pane of a frame of that size."""
@@ -67,6 +77,12 @@ def _is_thin(dividers: tuple[int, ...], first: int, thickness: int, length: int)
 def _beside(dividers: tuple[int, ...], masks: list[tuple[int, int]]) -> list[int]:
     """Those that no mask, given by its first pixel and its thickness, comes `NEAR`."""
     return [one for one in dividers if not any(-NEAR <= one - first <= size + NEAR for first, size in masks)]
+
+
+def _not_crossed(dividers: tuple[int, ...], objects: list[tuple[int, int]], beyond: float) -> tuple[int, ...]:
+    """Those past which too few objects, given as in `_beside`, reach by more than `beyond` pixels on both sides."""
+    counts = (sum(beyond < one - first < size - beyond for first, size in objects) for one in dividers)
+    return tuple(one for one, count in zip(dividers, counts) if count < CROSSING)
 
 
 def _parts(dividers: list[int], first: int, length: int) -> list[tuple[int, int]]:

@@ -16,8 +16,10 @@ from vidinpaint.core.ranges import between, divided
 from vidinpaint.core.settings import Table, setting
 from vidinpaint.core.window import Plan, Window
 from vidinpaint.flow.downscaling import LONGEST, downscaling_steps
+from vidinpaint.masks.fit import MaskFit
 from vidinpaint.masks.masks import Masks
 from vidinpaint.planning.copied_frames import frames_without_masks
+from vidinpaint.planning.split_screen import SplitScreen
 from vidinpaint.planning.timeline import Timeline
 from vidinpaint.planning.windows import MaskBoxes, WindowSettings, affordable_memory, make_windows, window_memory
 from vidinpaint.propagation.thin_parts import are_strokes
@@ -51,11 +53,13 @@ class MakePlan(WindowSettings):
         closed_groups: ClosedGroups | None = None,
         mask_boxes: MaskBoxes | None = None,
         open_ends: OpenEnds | None = None,
+        mask_fit: MaskFit | None = None,
     ) -> Plan:
         """With the closed groups of the source: those in which nothing is masked are copied, and get no window.
 
         mask_boxes  of the masks with their shadows, which the crops must hold. Default: those of the masks
         open_ends   at which shots are divided. Default: none
+        mask_fit    whether the masks outline objects, which cross no divider of a split screen. Default: they do not
         """
         masks.measure(progress, "measure masks")
         fitted = self.fitted()
@@ -67,7 +71,7 @@ class MakePlan(WindowSettings):
         shown = progress if mask_boxes and len(timeline) >= WORTH_A_BAR else SilentProgress()  # only shadows take long
         shown.begin("plan", len(timeline))
         with forward_progress(shown, len(timeline)):
-            windows = fitted.windows(reader, masks, mask_boxes, timeline, timeline.shots)
+            windows = fitted.windows(reader, masks, mask_boxes, timeline, timeline.shots, mask_fit)
         if closed_groups is None or not np.array_equal(closed_groups.pts, timeline.pts):
             return Plan(timeline.pts, timeline.time_base, timeline.shots, windows, notes=notes)
         copied = frames_without_masks(closed_groups, masks)
@@ -80,7 +84,13 @@ class MakePlan(WindowSettings):
         return replace(self, memory=affordable_memory(self.memory, free_memory())) if self.automatic else self
 
     def windows(
-        self, reader: Reader, masks: Masks, room: MaskBoxes | None, timeline: Timeline, shots: Sequence[tuple[int, int]]
+        self,
+        reader: Reader,
+        masks: Masks,
+        room: MaskBoxes | None,
+        timeline: Timeline,
+        shots: Sequence[tuple[int, int]],
+        mask_fit: MaskFit | None = None,
     ) -> tuple[Window, ...]:
         """The windows of some shots, or of parts of them, given as half-open ranges; room: see `make_windows`."""
         info = reader.info
@@ -90,10 +100,12 @@ class MakePlan(WindowSettings):
         size = info.width, info.height
         frugal = self.automatic and downscaling_steps(*size, LONGEST) > 0
         thick = partial(self._are_thick, masks, info.height)
+        screens = timeline.split_screens
+        if mask_fit and mask_fit.outlined:
+            screens = tuple(_not_crossed(screen, masks.objects or masks, *size) for screen in screens)
         return make_windows(
-            shots, masks, *size, frame_bytes, self, timeline.motion, timeline.picture, frugal, thick, room,
-            timeline.split_screens,
-        )  # fmt: skip
+            shots, masks, *size, frame_bytes, self, timeline.motion, timeline.picture, frugal, thick, room, screens
+        )
 
     def _are_thick(self, masks: Masks, height: int, index: int) -> bool:
         """Whether the masks of a frame may be inpainted in blocks."""
@@ -112,6 +124,11 @@ class MakePlanWithBlocks(MakePlan):
 
     def _are_thick(self, masks: Masks, height: int, index: int) -> bool:
         return self.blocks and not are_strokes(masks.read(index, index + 1), height)
+
+
+def _not_crossed(screen: SplitScreen, objects: Masks, width: int, height: int) -> SplitScreen:
+    boxes = [box for index in range(screen.start, screen.stop) for box in objects.boxes(index)]
+    return screen.not_crossed(boxes, width, height)
 
 
 def _open_note(cuts: Sequence[int]) -> str:

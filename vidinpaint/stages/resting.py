@@ -24,8 +24,8 @@ class PropagateAtRest:
     """Takes masked pixels from the same place in other frames, where camera and background rest.
 
     The canvas holds all frames that were read; what moves, or is hidden in all of them, stays unfilled. Where
-    the window is inpainted in blocks, the canvas has their luma at full size. The divider of a split screen rests, too,
-    and is continued along itself.
+    the window is inpainted in blocks, the canvas has their luma at full size. The divider of a split screen is continued
+    along itself where no frame shows it.
     """
 
     name: ClassVar[str] = "propagate_at_rest"
@@ -39,17 +39,19 @@ class PropagateAtRest:
         canvas = Canvas(compensated, crop_mask * np.uint8(Source.UNFILLED), luma=luma)
         if not crop_mask.any():
             return canvas
+        if (crop_mask != crop_mask[0]).any():  # or no frame shows what another one hides
+            _fill_at_rest(canvas, crop_mask, not are_strokes(crop_mask, clip.height // window.block))
         screen = screen_at(timeline.split_screens, window.start)
-        if screen and screen.is_divider(crop, clip.width, clip.height):
-            return _with_divider(canvas)
-        if (crop_mask == crop_mask[0]).all():  # no frame shows what another one hides
-            return canvas
-        resting = resting_places(compensated, crop_mask, not are_strokes(crop_mask, clip.height // window.block))
-        if (resting & crop_mask).any():
-            unknown = crop_mask.copy()
-            propagate_at_rest(compensated, unknown, resting, luma)
-            canvas.source[crop_mask & ~unknown] = Source.PROPAGATED
-        return canvas
+        return _with_divider(canvas) if screen and screen.is_divider(crop, clip.width, clip.height) else canvas
+
+
+def _fill_at_rest(canvas: Canvas, masks: np.ndarray, strict: bool) -> None:
+    """Changes the canvas; see `resting_places`."""
+    resting = resting_places(canvas.pixels, masks, strict)
+    if (resting & masks).any():
+        unknown = masks.copy()
+        propagate_at_rest(canvas.pixels, unknown, resting, canvas.luma)
+        canvas.source[masks & ~unknown] = Source.PROPAGATED
 
 
 def _with_divider(canvas: Canvas) -> Canvas:

@@ -26,9 +26,10 @@ def windows_of_span(
         raise SettingError("a pipeline with the stage MakePlan", actual, "Inpaint the whole clip again.")
     planner = planner.fitted()
     timeline: Timeline = values["timeline"]  # `MakePlan` reads it by this name
+    room, mask_fit = values.get("mask_boxes"), values.get("mask_fit")
     for shot, (first, last) in enumerate(values[PLAN].shots):
         if start < last and first < stop:
             surrounded = max(first, start - planner.context), min(last, stop + planner.context)
-            for window in planner.windows(reader, masks, values.get("mask_boxes"), timeline, [surrounded]):
+            for window in planner.windows(reader, masks, room, timeline, [surrounded], mask_fit):
                 if part := window.part(start, stop):
                     yield replace(part, shot=shot)

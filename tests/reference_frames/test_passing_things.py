@@ -58,3 +58,11 @@ def test_frames_around_tell_what_passes_by() -> None:
     passing = passing_in(frames, masks, 2)
     assert passing[62:88, 50:76].mean() > 0.9
     assert passing.mean() < 0.25
+
+
+def test_the_ground_that_an_object_has_just_left_does_not_pass_by() -> None:
+    world = np.clip(texture(120, 260), 0, 1).astype(np.float32)
+    frames, masks = np.stack([np.roll(world, t, 1) for t in range(3)]), np.zeros((3, 120, 260), bool)
+    for t, mask in enumerate(masks):
+        mask[30:90, 30 + 40 * t : 90 + 40 * t] = True
+    assert not passing_in(frames * ~masks[..., None], masks, 2).any()

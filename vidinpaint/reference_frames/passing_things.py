@@ -6,13 +6,15 @@ from dataclasses import replace
 import cv2
 import numpy as np
 
-from vidinpaint.flow.dis import Dis
 from vidinpaint.flow.downscaling import downscaled, downscaling_steps
 from vidinpaint.flow.estimate import flow_around, passing_by
+from vidinpaint.flow.masked_dis import MaskedDis
 from vidinpaint.numerics.morphology import dilate
 from vidinpaint.reference_frames.alignment import IDENTITY, MAX_WIDTH, ShotFrame
 
 Align = Callable[[ShotFrame, ShotFrame], np.ndarray | None]
+FLOW = MaskedDis(full_size=0)
+"""It must leave out the masks: the ground that an object has just left, or is about to cover, would seem to move."""
 
 
 def passing_in(frames: np.ndarray, masks: np.ndarray, number: int) -> np.ndarray:
@@ -23,7 +25,7 @@ def passing_in(frames: np.ndarray, masks: np.ndarray, number: int) -> np.ndarray
     height, width = masks.shape[1:]
     steps = downscaling_steps(width, height, MAX_WIDTH)
     small, small_masks = downscaled(frames, masks, steps)
-    around = flow_around(Dis(), small, small_masks)  # as coarse as in a small clip, whatever the size
+    around = flow_around(FLOW, small, small_masks)  # as coarse as in a small clip, whatever the size
     passing = passing_by(around, small_masks)[number]
     return np.asarray(cv2.resize(passing.astype(np.uint8), (width, height), interpolation=cv2.INTER_NEAREST) > 0)
 

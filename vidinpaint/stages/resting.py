@@ -24,8 +24,8 @@ class PropagateAtRest:
     """Takes masked pixels from the same place in other frames, where camera and background rest.
 
     The canvas holds all frames that were read; what moves, or is hidden in all of them, stays unfilled. Where
-    the window is inpainted in blocks, the canvas has their luma at full size. The divider of a split screen is continued
-    along itself where no frame shows it.
+    the window is inpainted in blocks, the canvas has their luma at full size. The divider of a split screen is
+    continued along itself where no frame shows it.
     """
 
     name: ClassVar[str] = "propagate_at_rest"

@@ -5,8 +5,9 @@ a gain and an offset. Pixels propagated between such frames would show, and thei
 estimated between neighbouring frames and frames a few apart, the frames are levelled before anything is estimated on
 them, and inpainted pixels are restored to the exposure of their frame.
 
-So are the rolling bands of a lamp (`bands/`); around objects, the vignetting of the lens; around masks that stay,
-passing shadows (`shading/`). Other changes in a part of the picture are left to `seams.py`.
+So are the rolling bands of a lamp (`bands/`) and light that changes softly over a large part of the picture
+(`lighting/`); around objects, the vignetting of the lens; around masks that stay, passing shadows (`shading/`). Other
+changes are left to `seams.py`.
 """
 
 from collections.abc import Sequence
@@ -20,6 +21,7 @@ from vidinpaint.numerics.channels import pixels_in
 from vidinpaint.numerics.threads import in_threads
 from vidinpaint.propagation.bands.bands import Bands
 from vidinpaint.propagation.exposure_change import Change, Motion, Thumbnail, change_between
+from vidinpaint.propagation.lighting.gains import Lighting
 from vidinpaint.propagation.shading.gains import Shading
 from vidinpaint.propagation.vignetting import flattening
 
@@ -46,6 +48,7 @@ class Levels:
     flat          float32 (h, w, 3): the gain that undoes it after that, see `placed`. Default: None, none is applied
     shading       the passing shadows that are taken out last. Default: None, there are none
     bands         the rolling bands that are taken out first. Default: None, there are none
+    lighting      the uneven light that is taken out before the shadows. Default: None, it does not change
     """
 
     gain: np.ndarray
@@ -54,6 +57,7 @@ class Levels:
     flat: np.ndarray | None = None
     shading: Shading | None = None
     bands: Bands | None = None
+    lighting: Lighting | None = None
 
     def __post_init__(self) -> None:
         if self.gain.shape != self.offset.shape or self.gain.shape[1:] != (3,):
@@ -67,18 +71,20 @@ class Levels:
     def cut(self, frames: slice) -> "Levels":
         """The levels of these frames only."""
         shading, bands = self.shading and self.shading.cut(frames), self.bands and self.bands.cut(frames)
-        return replace(self, gain=self.gain[frames], offset=self.offset[frames], shading=shading, bands=bands)
+        gain, offset, lighting = self.gain[frames], self.offset[frames], self.lighting and self.lighting.cut(frames)
+        return replace(self, gain=gain, offset=offset, shading=shading, bands=bands, lighting=lighting)
 
     def placed(self, box: Box, frame: tuple[int, int], shape: tuple[int, ...]) -> "Levels":
         """The levels of pictures (h, w) that show a box of frames of (width, height) pixels, with their vignetting."""
         flat = flattening(self.vignetting, box, frame, shape) if self.vignetting else None
-        return replace(self, flat=flat, bands=self.bands and self.bands.placed(box, frame, shape))
+        bands = self.bands and self.bands.placed(box, frame, shape)
+        return replace(self, flat=flat, bands=bands, lighting=self.lighting and self.lighting.placed(box, frame, shape))
 
     def part(self, box: Box) -> "Levels":
         """The levels of a box in those pictures."""
-        flat = None if self.flat is None else self.flat[box.slices]
+        flat, lighting = None if self.flat is None else self.flat[box.slices], self.lighting and self.lighting.part(box)
         shading, bands = self.shading and self.shading.part(box), self.bands and self.bands.part(box)
-        return replace(self, flat=flat, shading=shading, bands=bands)
+        return replace(self, flat=flat, shading=shading, bands=bands, lighting=lighting)
 
     @property
     def changed(self) -> np.ndarray:
@@ -96,6 +102,8 @@ class Levels:
         in_threads(level, self.changed)
         if (flat := self.flat) is not None:
             in_threads(lambda frame: np.multiply(frame, flat, out=frame), frames)
+        if self.lighting:
+            self.lighting.remove(frames)
         if self.shading:
             self.shading.remove(frames)
 
@@ -108,6 +116,8 @@ class Levels:
 
         if self.shading:
             self.shading.restore(frames)
+        if self.lighting:
+            self.lighting.restore(frames)
         if (flat := self.flat) is not None:
             in_threads(lambda frame: np.minimum(frame / flat, 1, out=frame), frames)
         in_threads(restore, self.changed)

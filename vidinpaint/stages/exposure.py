@@ -16,6 +16,7 @@ from vidinpaint.numerics.threads import in_threads, one_opencv_thread
 from vidinpaint.propagation.bands.find import find_bands
 from vidinpaint.propagation.exposure import Levels, match_exposure
 from vidinpaint.propagation.exposure_change import Thumbnail, thumbnail_size
+from vidinpaint.propagation.lighting.estimate import estimate_lighting
 from vidinpaint.propagation.vignetting import vignetting_of
 from vidinpaint.video.pixels.colour import downscaled_rgb
 
@@ -24,7 +25,7 @@ from vidinpaint.video.pixels.colour import downscaled_rgb
 class MatchExposure(Settings):
     """Measures how brightness and white balance change from frame to frame, on the known pixels of whole frames."""
 
-    on: bool = setting(True, "Whether to compensate changes of exposure and white balance, and a lamp's rolling bands.")
+    on: bool = setting(True, "Whether to compensate changes of exposure, white balance and light, and rolling bands.")
     name: ClassVar[str] = "exposure"
     phase: ClassVar[Phase] = "compute"
 
@@ -41,13 +42,23 @@ def thumbnails_of(clip: Clip, masks: np.ndarray) -> list[Thumbnail]:
 
 
 def exposure_of(thumbnails: Sequence[Thumbnail], with_vignetting: bool = False) -> Levels:
-    """The exposure of every frame, and its rolling bands; not yet `placed`."""
+    """The exposure of every frame, its rolling bands and its lighting; not yet `placed`."""
     motion = Dis().between
     with one_opencv_thread():
         if bands := find_bands(thumbnails, motion):
             thumbnails = [Thumbnail.of(one.pixels * gains, one.known) for one, gains in zip(thumbnails, bands.gains)]
         vignetting = vignetting_of(thumbnails, motion) if with_vignetting else 0.0
-        return replace(match_exposure(thumbnails, motion), vignetting=vignetting, bands=bands)
+        levels = replace(match_exposure(thumbnails, motion), vignetting=vignetting)
+        lighting = estimate_lighting(thumbnails, _levelled(thumbnails, levels), motion)
+    return replace(levels, bands=bands, lighting=lighting)
+
+
+def _levelled(thumbnails: Sequence[Thumbnail], levels: Levels) -> np.ndarray:
+    """float32 (T, h, w, 3): their pixels in one exposure."""
+    pixels = np.stack([one.pixels for one in thumbnails])
+    height, width = pixels.shape[1:3]
+    levels.placed(Box(0, 0, width, height), (width, height), (height, width)).level(pixels)
+    return pixels
 
 
 @dataclass(frozen=True)

@@ -11,6 +11,7 @@ from vidinpaint.core.ranges import Range
 from vidinpaint.masks.masks import Masks
 from vidinpaint.propagation.bands.bands import Bands
 from vidinpaint.propagation.exposure import Levels
+from vidinpaint.propagation.lighting.gains import Lighting
 from vidinpaint.reference_frames.reference_set import Arrays, Steps, in_turn
 from vidinpaint.stages.found_shadows import SmallShadows
 
@@ -45,13 +46,14 @@ def _packed(shadows: SmallShadows) -> Arrays:
         return []
     regions, levels = np.stack([shadows.found, shadows.shade, shadows.in_front]), shadows.exposure
     data = np.frombuffer(zlib.compress(np.packbits(regions).tobytes(), 1), np.uint8)
-    bands = [levels.bands.gains] if levels.bands else []
-    return [data, np.array(regions.shape), levels.gain, levels.offset, np.array(levels.vignetting), *bands]
+    gains = [each.gains if each else np.zeros(0) for each in (levels.bands, levels.lighting)]
+    return [data, np.array(regions.shape), levels.gain, levels.offset, np.array(levels.vignetting), *gains]
 
 
 def _unpacked(arrays: Arrays, first: int, drawn: Masks) -> SmallShadows:
-    data, shape, gain, offset, vignetting, *bands = arrays
+    data, shape, gain, offset, vignetting, of_bands, of_light = arrays
     bits = np.frombuffer(zlib.decompress(data.tobytes()), np.uint8)
     found, shade, in_front = np.unpackbits(bits, count=shape.prod()).view(bool).reshape(shape)
-    levels = Levels(gain, offset, float(vignetting), bands=Bands(*bands) if bands else None)
+    bands, lighting = Bands(of_bands) if of_bands.size else None, Lighting(of_light) if of_light.size else None
+    levels = Levels(gain, offset, float(vignetting), bands=bands, lighting=lighting)
     return SmallShadows(first, found, shade, None, levels, in_front, drawn)

@@ -1,0 +1,1 @@
+"""Lighting: light that changes unevenly over the picture is evened out before inpainting, and put back after."""

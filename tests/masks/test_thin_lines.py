@@ -55,6 +55,13 @@ def test_the_fringe_of_letters_is_their_outline(outline: int) -> None:
     assert line_fringe(list(frames), [mask] * 4) == outline
 
 
+def test_a_dark_patch_of_the_scene_under_one_word_is_no_fringe() -> None:
+    frame, mask = np.full((180, 320, 3), 0.8, np.float32), letters()
+    frame[(distance_outside(~mask) <= 4) & (np.arange(320) < 35)] = 0.1
+    frame[mask] = 1
+    assert line_fringe([frame] * 8, [mask] * 8) == 0
+
+
 @pytest.mark.parametrize(("compressed", "margin", "rim"), [(True, 0, 2), (True, 3, 0), (False, 0, 0)])
 def test_ringing_goes_with_letters_unless_their_masks_have_a_margin(compressed: bool, margin: int, rim: int) -> None:
     frame = np.where(letters(), 255, np.random.default_rng(0).normal(90, 2, (180, 320))).astype(np.uint8)

@@ -132,12 +132,17 @@ class Border:
         weights = leads_away & counted[self._region][places][1]
         return np.asarray((np.array([(steps * direction).sum(-1), lengths]) * weights).sum(-1))
 
-    def steps_outwards(self, count: int) -> np.ndarray:
-        """float64 (2, count): from the border outwards, sums of changes of brightness over 2 pixels, and how many."""
+    def steps_outwards(self, count: int, pieces: int) -> np.ndarray:
+        """float64 (2, count, pieces): sums of changes of brightness over 2 pixels, and how many.
+
+        From the border outwards, and in so many equal pieces of it along the longer side of the mask.
+        """
         places = self._outwards(range(count + 2))
         grey = cv2.cvtColor(self.frame, cv2.COLOR_RGB2GRAY)[places]
         leads_away = self.distance[places][2:] > np.arange(count)[:, None] + 2  # and not to another part of the mask
-        return np.array([((grey[2:] - grey[:-2]) * leads_away).sum(1), leads_away.sum(1)], np.float64)
+        along = max((each[0] for each in places), key=np.ptp)
+        steps = np.array([(grey[2:] - grey[:-2]) * leads_away, leads_away], np.float64)
+        return np.dstack([steps[..., some].sum(2) for some in np.array_split(np.argsort(along, kind="stable"), pieces)])
 
     def roughness(self, rings: Sequence[tuple[float, float]]) -> np.ndarray:
         """float64 (R, 4): between pairs of distances, sums of the absolute Laplacians of Y, Cr and Cb, and how many."""

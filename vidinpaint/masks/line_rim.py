@@ -10,6 +10,7 @@ from vidinpaint.masks.border import Frames, summed
 
 MAX_FRINGE, FAR = 5, 6  # pixels: the widest fringe, and from where on steps are those of the scene
 MIN_STEP = 5 / 255  # of brightness, beyond the steps of the scene
+PIECES = 8  # of a line, which must agree: before a resting camera, edges of the scene do not average out over time
 RINGS = (-1.5, 0), (1.5, 3), (6, 10)  # pixels from the border of the masks: inside, beside it, and farther out
 SMOOTH = 0.8 / 255  # a Laplacian that nobody sees
 MIN_EDGE, MIN_RINGING = 2.5, 1.45
@@ -30,10 +31,15 @@ def line_rim(frames: Frames, masks: Frames, moving: bool) -> int:
 
 def line_fringe(frames: Frames, masks: Frames) -> int:
     """Pixels around the masks, 0 to `MAX_FRINGE`, that show the soft edge, outline or shadow of the lines."""
-    measured = summed(lambda border: (border.steps_outwards(FAR + 2),), frames, masks, 1)
-    total, count = measured[0] if measured else np.zeros((2, FAR + 2))
-    steps = np.abs(total) / np.maximum(count, 1)
-    return int(np.max(np.flatnonzero(steps[:MAX_FRINGE] > MIN_STEP + steps[FAR:].mean()) + 1, initial=0))
+    measured = summed(lambda border: (border.steps_outwards(FAR + 2, PIECES),), frames, masks, 1)
+    if not measured:
+        return 0
+    totals, counts = measured[0]
+    count = np.maximum(counts.sum(1), 1)
+    steps = totals.sum(1) / count
+    standard_error = np.linalg.norm(totals - steps[:, None] * counts, axis=1) / count
+    is_step = np.abs(steps) - standard_error > MIN_STEP + np.abs(steps[FAR:]).mean()
+    return int(np.max(np.flatnonzero(is_step[:MAX_FRINGE]) + 1, initial=0))
 
 
 def _end_in_ringing(frames: Frames, masks: Frames) -> bool:

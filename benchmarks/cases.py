@@ -77,7 +77,28 @@ def out_of_focus(frames: np.ndarray) -> np.ndarray:
     return np.stack([cv2.GaussianBlur(one, (0, 0), sigma) for one, sigma in zip(frames, sigmas)])
 
 
-DISTURBANCES = {"lamps": under_lamps, "bands": under_bands, "shadows": under_shadows, "focus": out_of_focus}
+def under_cloud(frames: np.ndarray) -> np.ndarray:
+    """The same with the soft edge of a cloud's shadow, which crosses them once."""
+    y, x = np.indices(frames.shape[1:3])[..., None] / frames.shape[2]
+    lights = (0.78 + 0.22 * np.tanh((x + 0.4 * y - edge) / 0.15) for edge in np.linspace(0.1, 1.1, len(frames)))
+    return np.stack([np.rint(one * light).astype(np.uint8) for one, light in zip(frames, lights)])
+
+
+def with_flashes(frames: np.ndarray) -> np.ndarray:
+    """The same with a flash in every thirteenth frame, which burns out all that is bright."""
+    flashed = frames.copy()
+    flashed[6::13] = np.minimum(frames[6::13] * 1.8 + 10, 255)
+    return flashed
+
+
+DISTURBANCES = {
+    "lamps": under_lamps,
+    "bands": under_bands,
+    "shadows": under_shadows,
+    "cloud": under_cloud,
+    "flashes": with_flashes,
+    "focus": out_of_focus,
+}
 
 
 def mask_folder(clip: Path) -> Path:

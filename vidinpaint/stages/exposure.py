@@ -16,6 +16,7 @@ from vidinpaint.numerics.threads import in_threads, one_opencv_thread
 from vidinpaint.propagation.bands.find import find_bands
 from vidinpaint.propagation.exposure import Levels, match_exposure
 from vidinpaint.propagation.exposure_change import Thumbnail, thumbnail_size
+from vidinpaint.propagation.highlights import recover_highlights
 from vidinpaint.propagation.lighting.estimate import estimate_lighting
 from vidinpaint.propagation.vignetting import vignetting_of
 from vidinpaint.video.pixels.colour import downscaled_rgb
@@ -63,14 +64,16 @@ def _levelled(thumbnails: Sequence[Thumbnail], levels: Levels) -> np.ndarray:
 
 @dataclass(frozen=True)
 class CompensateExposure:
-    """Brings all frames to one exposure."""
+    """Brings all frames to one exposure; what a flash has burnt out comes from the frames beside it."""
 
     name: ClassVar[str] = "compensate_exposure"
     phase: ClassVar[Phase] = "compute"
     changes: ClassVar[str] = "frames"
 
-    def __call__(self, frames: np.ndarray, exposure: Levels) -> np.ndarray:
+    def __call__(self, frames: np.ndarray, crop_mask: np.ndarray, exposure: Levels) -> np.ndarray:
         exposure.level(frames)
+        with one_opencv_thread():
+            recover_highlights(frames, crop_mask, exposure, Dis().between)
         return frames
 
 

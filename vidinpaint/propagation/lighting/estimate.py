@@ -48,9 +48,9 @@ def estimate_lighting(small: Sequence[Thumbnail], levelled: np.ndarray, motion: 
 
 
 def _searched(small: Sequence[Thumbnail]) -> list[tuple[int, int]]:
-    """Pairs of frames at even steps, and the neighbours that differ most: a flash would lie between the others."""
+    """Pairs of frames at even steps; both ends, for slow changes; and the neighbours that differ most, for a flash."""
     last = len(small) - 1
     if not last:
         return []
     sudden = int(np.abs(np.diff([one.moments for one in small], axis=0)).max((1, 2)).argmax())
-    return [*((t, min(t + APART, last)) for t in range(0, last, EVERY)), (sudden, sudden + 1)]
+    return [*((t, min(t + APART, last)) for t in range(0, last, EVERY)), (0, last), (sudden, sudden + 1)]

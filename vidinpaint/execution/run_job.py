@@ -4,7 +4,6 @@ from pathlib import Path
 from typing import Any
 
 import numpy as np
-from threadpoolctl import ThreadpoolController
 
 from vidinpaint.core.errors import OutputError, SettingError
 from vidinpaint.core.jit_notice import show_compilation
@@ -21,6 +20,7 @@ from vidinpaint.execution.jobs.output_place import check_output_place, output_lo
 from vidinpaint.execution.jobs.scheduler import Scheduler
 from vidinpaint.execution.jobs.worker_options import POOLS, WorkerOptions, check_devices, open_pool
 from vidinpaint.execution.runners.serial import run_serial
+from vidinpaint.execution.runners.thread_counts import one_numpy_thread
 from vidinpaint.execution.runners.threads import run_threads
 from vidinpaint.execution.storage.folder import open_folder
 from vidinpaint.execution.storage.locks import lock_of
@@ -92,9 +92,7 @@ def run_job(
 
 
 def _run_in_process(job: Job, frames: np.ndarray | None, progress: Progress, debug: Path | None) -> Report | np.ndarray:
-    # NumPy's threads spin after each product of matrices, on cores that the stages need; PyTorch keeps its own.
-    of_numpy = ThreadpoolController().select(prefix="libscipy_openblas")
-    with of_numpy.limit(limits=1), ClipSession(job, frames, progress, debug) as session:
+    with one_numpy_thread(), ClipSession(job, frames, progress, debug) as session:
         session.compute_missing(RUNNERS[job.runner])
         report = session.finish()
         if report is None:

@@ -2,8 +2,9 @@
 
 import os
 import sys
+from contextlib import AbstractContextManager
 
-from threadpoolctl import threadpool_limits
+from threadpoolctl import ThreadpoolController, threadpool_limits
 
 _VARIABLES = ("OMP_NUM_THREADS", "OPENBLAS_NUM_THREADS", "MKL_NUM_THREADS", "NUMBA_NUM_THREADS")
 
@@ -17,9 +18,19 @@ def set_thread_counts(threads: int) -> None:
     import numba
 
     threadpool_limits(threads, "blas")  # a spawned process has loaded NumPy already, with a thread for every core
+    one_numpy_thread()
     cv2.setNumThreads(threads)
     available: int = numba.config.NUMBA_NUM_THREADS  # type: ignore[attr-defined]
     numba.set_num_threads(min(threads, available))
     torch = sys.modules.get("torch")
     if torch is not None:
         torch.set_num_threads(threads)
+
+
+def one_numpy_thread() -> AbstractContextManager[object]:
+    """From now on, or to the end of a `with` block; PyTorch keeps its own threads.
+
+    Several would round some results differently, and spin after each product of matrices on cores that stages need.
+    """
+    limit: AbstractContextManager[object] = ThreadpoolController().select(prefix="libscipy_openblas").limit(limits=1)
+    return limit

@@ -23,6 +23,7 @@ VISIBLE, MIN_LIT = 0.02, 0.1  # logarithm of a change; share of the picture that
 MIN_EVIDENCE, MIN_OVER_ADDED = 2.5, 1.15
 """How many times better a factor explains the edges than no change does, and than a smooth offset. Of 29 real clips,
 two exceeded the first, and two others the second."""
+MAX_MISFIT = 1.0  # relative to the contrast of the edges; with more, something else is seen, darker or brighter
 WIDE, CONTRAST = 6, 30  # for the flow: small pixels over which light is taken out; grey levels of the usual detail
 BESIDE = np.ones((3, 3), np.uint8)
 
@@ -86,7 +87,8 @@ def light_differs(first: Thumbnail, second: Thumbnail, motion: Motion) -> bool:
     edges = lit & (pair.contrast >= median(pair.contrast[lit]))
     added = smooth_fit(pair.ratio * pair.colour, weights / channel_mean(pair.colour) ** 2, SUPPLE) / pair.colour
     of_factor, of_none, of_added = (median(pair.misfit(each)[edges]) for each in (field, np.zeros_like(field), added))
-    return bool(of_none > MIN_EVIDENCE * of_factor and of_added > MIN_OVER_ADDED * of_factor)
+    are_kept = of_factor < MAX_MISFIT * median(pair.contrast[edges])
+    return bool(are_kept and of_none > MIN_EVIDENCE * of_factor and of_added > MIN_OVER_ADDED * of_factor)
 
 
 def _is_much(region: np.ndarray, pair: _Pair) -> bool:

@@ -45,6 +45,13 @@ class Command(cloup.Command):
             return super().invoke(ctx)
 
 
+def _interrupt_soon() -> None:
+    try:
+        Timer(0.01, signal.raise_signal, [signal.SIGTERM]).start()
+    except KeyboardInterrupt:  # on a busy machine it arrives before `start` has returned, and would be lost again
+        _interrupt_soon()
+
+
 @contextmanager
 def interrupts_repeated() -> Iterator[None]:
     """Ctrl-C is raised again where Python would ignore it: in a call from C, as Numba makes while it loads a kernel."""
@@ -52,7 +59,7 @@ def interrupts_repeated() -> Iterator[None]:
 
     def hook(ignored: Any) -> None:
         if ignored.exc_type is KeyboardInterrupt:  # as SIGTERM, because background jobs ignore SIGINT
-            Timer(0.01, signal.raise_signal, [signal.SIGTERM]).start()
+            _interrupt_soon()
         else:
             others(ignored)
 
